@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Ticket {
   id: string
   price: number
@@ -74,9 +76,17 @@ function findWrongPurchaseResponses(run: Run): Witness[] {
     const hasTicket = tickets.some(({ id }) => id === payload.id)
     const actual = `${payload.id} received ${JSON.stringify(result)}`
     if (result !== (hasTicket ? 'sold' : 'sold out'))
-      return { event, because: `${actual}, but ${hasTicket ? 'its' : 'no'} ticket is stored` }
+      return {
+        event,
+        because: `${actual}, but ${hasTicket ? 'its' : 'no'} ticket is stored`,
+        subject: payload.id,
+      }
     if (hasTicket || tickets.length >= capacity) return []
-    return { event, because: `${actual}, but only ${tickets.length} of ${capacity} seats are sold` }
+    return {
+      event,
+      because: `${actual}, but only ${tickets.length} of ${capacity} seats are sold`,
+      subject: payload.id,
+    }
   })
 }
 
@@ -84,11 +94,14 @@ function findUnquotedTickets(run: Run): Witness[] {
   const quotes = run.calls('pricing', 'quote')
   return listTickets(run).flatMap(({ id, price }) => {
     const purchase = findRequest(run, id)
-    if (!purchase) return { because: `ticket ${id} is stored, but no buyer requested it` }
+    if (!purchase)
+      return { because: `ticket ${id} is stored, but no buyer requested it`, subject: id }
     if (quotes.some(({ payload, result }) => payload?.id === id && result === price)) return []
     return {
       event: purchase.event,
       because: `ticket ${id} costs ${price}; expected a price that was quoted for this purchase`,
+      subject: id,
+      highlights: [price],
     }
   })
 }
@@ -108,13 +121,20 @@ function findLedgerErrors(run: Run): Witness[] {
   const unrequested = listTransfers(run).flatMap(({ id, payer, payee, amount }) => {
     const sent = findRequest(run, id)?.payload
     if (sent?.from === payer && sent.to === payee && sent.amount === amount) return []
-    return { because: `transfer ${id} of ${amount} from ${payer} to ${payee} matches no request` }
+    return {
+      because: `transfer ${id} of ${amount} from ${payer} to ${payee} matches no request`,
+      subject: id,
+    }
   })
   const balances = listAccounts(run).flatMap(({ id, balance }) => {
     const expected =
       initialBalance + sumTransfers(run, 'payee', id) - sumTransfers(run, 'payer', id)
     if (balance === expected) return []
-    return { because: `${id} has a balance of ${balance}; the stored transfers give ${expected}` }
+    return {
+      because: `${id} has a balance of ${balance}; the stored transfers give ${expected}`,
+      subject: id,
+      highlights: [balance, expected],
+    }
   })
   return [...unrequested, ...balances]
 }
@@ -124,11 +144,19 @@ function findWrongDeclines(run: Run): Witness[] {
     if (result === 'completed') return []
     const actual = `transfer ${payload.id} received ${JSON.stringify(result)}`
     if (result !== 'declined' || listTransfers(run).some(({ id }) => id === payload.id))
-      return { event, because: `${actual}; expected "completed", or "declined" without an effect` }
+      return {
+        event,
+        because: `${actual}; expected "completed", or "declined" without an effect`,
+        subject: payload.id,
+      }
     // The balance was never lower than this, in any order of the transfers.
     const lowest = initialBalance - sumTransfers(run, 'payer', payload.from)
     if (payload.amount > lowest) return []
-    return { event, because: `${actual}, but ${payload.from} had enough to pay ${payload.amount}` }
+    return {
+      event,
+      because: `${actual}, but ${payload.from} had enough to pay ${payload.amount}`,
+      subject: [payload.id, payload.from],
+    }
   })
 }
 
@@ -138,6 +166,7 @@ function findEmptyShifts(run: Run): Witness[] {
     .map((shift) => ({
       event: listResponses(run).findLast(({ payload }) => payload.shift === shift)?.endEvent,
       because: `the ${shift} shift has 0 doctors on call; expected at least 1. The last doctor left although no colleague remained`,
+      subject: shift,
     }))
 }
 
@@ -154,6 +183,7 @@ function findEarlyRefusals(run: Run): Witness[] {
     return {
       event: endEvent,
       because: `${payload.name} received "stay", although ${colleague.name} had not yet requested to leave`,
+      subject: payload.name,
     }
   })
 }
@@ -165,9 +195,17 @@ function findWrongLeaveResponses(run: Run): Witness[] {
     const isOnCall = names.includes(payload.name)
     const actual = `${payload.name} received ${JSON.stringify(result)}`
     if (result !== (isOnCall ? 'stay' : 'go'))
-      return { event, because: `${actual}, but is ${isOnCall ? 'still' : 'not'} on call` }
+      return {
+        event,
+        because: `${actual}, but is ${isOnCall ? 'still' : 'not'} on call`,
+        subject: payload.name,
+      }
     if (!isOnCall || names.length === 1) return []
-    return { event, because: `${actual}, although a colleague remains on call` }
+    return {
+      event,
+      because: `${actual}, although a colleague remains on call`,
+      subject: payload.name,
+    }
   })
   const unrequested = listDoctors(run)
     .filter(
@@ -191,7 +229,7 @@ export default [
       const sold = listTickets(run).length
       if (sold <= capacity) return undefined
       const because = `${sold} tickets were sold; expected at most ${capacity}. The count of seats fell by only ${capacity - countSeatsLeft(run)}, so some purchases acted on an outdated count or did not lower it`
-      return { event: listSales(run)[capacity]?.endEvent, because }
+      return { event: listSales(run)[capacity]?.endEvent, because, highlights: [sold] }
     },
     { id: 'never-more-tickets-seats', role: 'invariant', scenarios: ticketScenarios },
   ),
@@ -205,6 +243,7 @@ export default [
       return {
         event: listSales(run).at(-1)?.endEvent,
         because: `the tables have ${sold} tickets and ${left} seats; expected a total of ${capacity}, so ${sold + left > capacity ? 'a sale is missing from the count' : 'a seat was taken without a ticket'}`,
+        highlights: [sold],
       }
     },
     { id: 'tickets-free-seats-make', role: 'invariant', scenarios: ticketScenarios },
@@ -245,6 +284,7 @@ export default [
         .filter(({ balance }) => balance < 0)
         .map(({ id, balance }) => ({
           because: `${id} has a balance of ${balance}; expected at least 0`,
+          subject: id,
         })),
     { id: 'no-negative-balance', role: 'invariant', scenarios: bankScenarios },
   ),
@@ -276,6 +316,7 @@ export default [
         .map(({ endEvent, payload, latencyMs = 0 }) => ({
           event: endEvent,
           because: `the transfer from ${payload.from} to ${payload.to} failed in a deadlock after ${Math.round(latencyMs)} ms, because it held one account and waited for another whose holder was also waiting`,
+          subject: [payload.from, payload.to],
         })),
     { id: 'whoever-money-pay', role: 'invariant', scenarios: ['crossing'] },
   ),

@@ -63,7 +63,11 @@ function findFailedRequest(run: Run): Witness | undefined {
   const request = run.requests().find(({ outcome }) => outcome !== 'ok')
   if (request === undefined || hasCrash(run)) return undefined
   const reason = request.error ?? request.outcome
-  return { event: request.event, because: `a request failed (${reason}); expected a response` }
+  return {
+    event: request.event,
+    because: `a request failed (${reason}); expected a response`,
+    requirement: ['no-failures', 'timely-response'],
+  }
 }
 
 function findPendingRequest(run: Run): Witness | undefined {
@@ -72,6 +76,7 @@ function findPendingRequest(run: Run): Witness | undefined {
   return {
     event: request.event,
     because: 'a request is pending at the end of the run; expected a response or an error',
+    requirement: 'no-pending-requests',
   }
 }
 
@@ -79,7 +84,11 @@ function findSlowRequest(run: Run, limitMs: number): Witness | undefined {
   const request = run.requests().find(({ sentMs, endMs = run.endMs }) => endMs - sentMs > limitMs)
   if (request === undefined) return undefined
   const actual = `a request took ${Math.ceil(request.latencyMs ?? run.endMs - request.sentMs)} ms`
-  return { event: request.event, because: `${actual}; expected at most ${limitMs} ms` }
+  return {
+    event: request.event,
+    because: `${actual}; expected at most ${limitMs} ms`,
+    requirement: ['fails-fast', 'timely-response'],
+  }
 }
 
 /** Counts the quotes for purchases that were sent after the last sale was confirmed. */
@@ -94,7 +103,10 @@ function countLateQuotes(run: Run): number {
 function findLateQuotes(run: Run): Witness | undefined {
   const count = countLateQuotes(run)
   if (count === 0) return undefined
-  return { because: `${count} quotes were requested after the show sold out; expected 0` }
+  return {
+    because: `${count} quotes were requested after the show sold out; expected 0`,
+    requirement: 'no-quote-when-sold-out',
+  }
 }
 
 export default [
@@ -146,13 +158,13 @@ export default [
         text: 'Each buyer receives `sold` and a stored ticket, or `sold out` if no seat remains.',
         checks: ['correct-purchase-responses'],
       },
-      { text: 'A request fails only because of a crash.', told: ['a request failed'] },
+      { id: 'no-failures', text: 'A request fails only because of a crash.' },
     ],
     constraints: [
       { text: 'Each ticket has its quoted price.', checks: ['quoted-prices'] },
       {
+        id: 'no-pending-requests',
         text: 'No request is pending when the run ends, even if the database stays down.',
-        told: ['is pending'],
       },
     ],
     success: 'Each sale now depends on the latest count, whichever instance makes it.',
@@ -260,12 +272,12 @@ export default [
         checks: ['correct-leave-responses'],
       },
       {
+        id: 'no-failures',
         text: 'A request fails only because of a crash, even if five requests overlap or the database is slow.',
-        told: ['a request failed'],
       },
     ],
     constraints: [
-      { text: 'If the database is down, a request fails within 1 s.', told: ['a request took'] },
+      { id: 'fails-fast', text: 'If the database is down, a request fails within 1 s.' },
       'Keep the call to `startAudit`, which locks some rows for 150 ms after each start.',
     ],
     success: 'The database now treats two requests for the same shift as a conflict.',
@@ -304,12 +316,12 @@ export default [
     task: `This version sells the right number of tickets, but buyers wait for each other's ${quoteMs} ms price quotes. Change \`tickets.ts\` so that they do not, and avoid needless quotes.`,
     checklist: [
       {
+        id: 'timely-response',
         text: `Unless something crashes, every buyer receives a response within the duration of one quote (\`checkMs\`) plus ${limits.purchaseOverheadMs} ms.`,
-        told: ['a request took', 'a request failed'],
       },
       {
+        id: 'no-quote-when-sold-out',
         text: 'A buyer who arrives after the show has sold out causes no quote, even if the service has restarted.',
-        told: ['after the show sold out'],
       },
       {
         text: 'The responses and the seat count stay correct with two instances, crashes, and repeated requests.',

@@ -1,6 +1,8 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 import { customerCount } from './lab.ts'
 
+export const explicitSubjects = true
+
 const maxAttempts = 15
 const deadlineMs = 1_000
 
@@ -33,6 +35,8 @@ export function findFailures(run: Run, requests: readonly CallView[]): Witness[]
       return {
         event: outcome === 'pending' ? event : endEvent,
         because: `A ${method} for customer ${payload.id} did not succeed ${detail}. Expected a response from the customer's shard, which is ${findOwner(run, payload.id)} at the end of the run.`,
+        requirement: ['requests-succeed', 'requests-reach-shard'],
+        subject: [`customer ${payload.id}`, findOwner(run, payload.id)],
       }
     })
 }
@@ -64,14 +68,16 @@ function listStampCounts(run: Run) {
     .filter(({ outcome }) => outcome === 'ok')
     .map((call) => ({
       event: call.endEvent as number | undefined,
-      subject: `The response for customer ${call.payload.id}`,
+      subject: `customer ${call.payload.id}`,
+      source: 'The response for',
       stamps: call.result?.stamps,
       ...getStampRange(requests, call.payload.id, call),
     }))
   const rows = ['shard#1', 'shard#2', 'shard#3'].flatMap((shard) => run.table(shard, 'customers'))
   const stored = [...new Set<number>(requests.map(({ payload }) => payload.id))].map((id) => ({
     event: undefined,
-    subject: `The final row of customer ${id}`,
+    subject: `customer ${id}`,
+    source: 'The final row of',
     stamps: rows.filter((row) => row.id === id).sort((a, b) => b.epoch - a.epoch)[0]?.stamps,
     ...getStampRange(requests, id),
   }))
@@ -99,9 +105,10 @@ export default [
     (run) =>
       listStampCounts(run)
         .filter(({ stamps, max }) => stamps > max)
-        .map(({ event, subject, stamps, max }) => ({
+        .map(({ event, source, subject, stamps, max }) => ({
           event,
-          because: `${subject} has ${stamps} stamps, so a stamp was counted twice. Expected at most ${max}.`,
+          subject,
+          because: `${source} ${subject} has ${stamps} stamps, so a stamp was counted twice. Expected at most ${max}.`,
         })),
     { id: 'no-stamp-counts-twice', role: 'invariant' },
   ),
@@ -111,9 +118,10 @@ export default [
     (run) =>
       listStampCounts(run)
         .filter(({ stamps, min }) => !(stamps >= min))
-        .map(({ event, subject, stamps, min }) => ({
+        .map(({ event, source, subject, stamps, min }) => ({
           event,
-          because: `${subject} has ${stamps ?? 'no'} stamps, so a confirmed stamp is missing. Expected at least ${min}.`,
+          subject,
+          because: `${source} ${subject} has ${stamps ?? 'no'} stamps, so a confirmed stamp is missing. Expected at least ${min}.`,
         })),
     { id: 'no-stamp-is-lost', role: 'invariant' },
   ),
@@ -133,6 +141,7 @@ export default [
           return {
             event: endEvent,
             because: `The response was ${JSON.stringify(result)}. Expected ${expected}.`,
+            subject: `customer ${id}`,
           }
         }),
     { id: 'correct-customer', role: 'invariant' },

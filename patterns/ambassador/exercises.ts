@@ -51,6 +51,8 @@ function findUnsafeRetry(run: Run): Witness | undefined {
     return {
       event: attempts[index + 1]!.event,
       because: `A stamp that is not idempotent was repeated after a call to ${to} with the result "${error ?? outcome}". Expected a retry only after a refused connection or WrongShard.`,
+      requirement: 'safe-retries',
+      subject: to,
     }
   }
   return undefined
@@ -65,6 +67,7 @@ function findRoutingWaste(run: Run): Witness | undefined {
     return {
       event: lookups[maxLookups]!.event,
       because: `The directory received ${lookups.length} lookups. Expected at most ${maxLookups}.`,
+      requirement: ['few-lookups', 'direct-routing'],
     }
   }
   const movedMs = run.calls('directory', 'move').at(-1)!.sentMs
@@ -75,6 +78,7 @@ function findRoutingWaste(run: Run): Witness | undefined {
     stale && {
       event: stale.event,
       because: `More than 500 ms after the move, a call went to ${stale.to}. Expected ${findOwner(run, stale.payload.id)}.`,
+      requirement: 'direct-routing',
     }
   )
 }
@@ -94,6 +98,7 @@ function findMissedTarget(run: Run): Witness | undefined {
   if (extra > maxExtraPercent) {
     return {
       because: `The shards received ${extra}% extra calls. Expected at most ${maxExtraPercent}%.`,
+      requirement: 'few-extra-calls',
     }
   }
   const limitMs = 77 + 6 * run.knobs.networkMs
@@ -107,6 +112,7 @@ function findMissedTarget(run: Run): Witness | undefined {
       { statistic: 0.95, atMost: limitMs, unit: 'ms' },
     ),
     because: `The P95 latency of reads was ${p95Ms} ms. Expected at most ${limitMs} ms.`,
+    requirement: 'p95-latency',
   }
 }
 
@@ -115,7 +121,13 @@ function findCachedRead(run: Run): Witness | undefined {
   if (run.scenario === 'ambassador-dies') return undefined
   const forwarded = new Set(listAttempts(run).map(({ request }) => request))
   const read = listReads(run).find(({ request }) => !forwarded.has(request))
-  return read && { event: read.event, because: 'A read caused no shard call. Expected at least 1.' }
+  return (
+    read && {
+      event: read.event,
+      because: 'A read caused no shard call. Expected at least 1.',
+      requirement: 'requests-reach-shard',
+    }
+  )
 }
 
 /** The old shard applies these calls shortly before the move, but its responses are lost. */
@@ -176,11 +188,11 @@ export default [
     task: 'The ambassador loads the shard map only when it starts, so requests fail after a move. Fix `route`.',
     checklist: [
       {
+        id: 'requests-succeed',
         text: 'Every request succeeds after the move.',
         checks: ['map-is-reloaded', 'every-profile-read'],
-        told: ['did not succeed'],
       },
-      { text: `The directory receives at most ${maxLookups} lookups.`, told: ['lookups'] },
+      { id: 'few-lookups', text: `The directory receives at most ${maxLookups} lookups.` },
     ],
     hint: 'Find the place where `route` learns that an attempt has failed.',
     success: 'The ambassador now follows a move, and the service did not change.',
@@ -215,14 +227,14 @@ export default [
         trials: ['directory-faults'],
       },
       {
+        id: 'direct-routing',
         text: `In a run without faults, the directory receives at most ${maxLookups} lookups, and calls go straight to the owner from 500 ms after a move starts.`,
-        told: ['lookups', 'after the move'],
       },
     ],
     constraints: [
       {
+        id: 'safe-retries',
         text: 'A call that is not idempotent is still repeated only after a refused connection or a `WrongShard` error. It may fail if its outcome is unknown.',
-        told: ['not idempotent'],
       },
       {
         text: 'A request makes at most 15 shard calls within 1 s.',
@@ -346,21 +358,21 @@ export default [
     task: "Each lost message delays a request by more than 200 ms. Change the router so that it recovers sooner for any `networkMs`, which is the one-way latency to the shards and is available as `knob('networkMs')`.",
     checklist: [
       {
+        id: 'p95-latency',
         text: 'When messages are lost but the shards are healthy, the P95 latency of reads is at most 77 ms + 6 × `networkMs` (80 ms by default).',
-        told: ['P95 latency'],
       },
       {
+        id: 'few-extra-calls',
         text: `In those runs, the shards receive at most ${maxExtraPercent}% more calls than the clients send.`,
-        told: ['extra calls'],
       },
       {
+        id: 'requests-reach-shard',
         text: 'Every idempotent request reaches a shard and succeeds, even if a shard takes about 30 ms longer than usual, pauses for 300 ms, or restarts after 200 ms.',
         checks: ['fast-retries', 'every-profile-read'],
-        told: ['did not succeed', 'no shard call'],
       },
       {
+        id: 'safe-retries',
         text: 'A call that is not idempotent is still repeated only after a refused connection or a `WrongShard` error. Unless a message is lost, it succeeds on the slower shard too.',
-        told: ['not idempotent'],
       },
     ],
     constraints: [

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 // These values repeat the configuration of the gateway and the sample data of the services.
 const rateLimit = 20
 const videoCount = 20
@@ -126,17 +128,22 @@ export function findAcceptedInvalidTokens(run: Run): Witness[] {
       return {
         event: call.event,
         because: `${subject} reached ${call.service}; expected 401 from the gateway.`,
+        subject: request.payload.path,
       }
     if (request.outcome !== 'ok') return []
     if (status(request) !== 401)
       return {
         event: request.endEvent,
         because: `${subject} returned ${status(request)}; expected 401.`,
+        requirement: 'rejects-unauthenticated',
+        subject: request.payload.path,
       }
     if (/^Bearer/i.test(request.result.headers['www-authenticate'] ?? '')) return []
     return {
       event: request.endEvent,
       because: `${subject} returned no WWW-Authenticate header; expected Bearer.`,
+      requirement: 'rejects-unauthenticated',
+      subject: request.payload.path,
     }
   })
 }
@@ -146,8 +153,14 @@ export function findBypasses(run: Run): Witness[] {
     if (http?.status === undefined || http.status === 401 || http.status === 403) return []
     const sent = http.request.headers['x-gateway-secret'] ? 'a wrong' : 'no'
     const because = `${from} bypassed the gateway, and ${service} returned ${http.status}; expected 401 or 403. The request had ${sent} gateway secret.`
-    return { event: endEvent, because }
+    return { event: endEvent, because, requirement: 'no-gateway-bypass', highlights: [http.status] }
   })
+}
+
+const requirementsByStatus: Record<number, string> = {
+  400: 'conflict-status',
+  404: 'delete-status',
+  409: 'conflict-status',
 }
 
 export function findWrongStatuses(run: Run): Witness[] {
@@ -160,6 +173,8 @@ export function findWrongStatuses(run: Run): Witness[] {
     return {
       event: request.endEvent,
       because: `${describe(request)} returned ${observed}; expected ${expected.join(' or ')}.`,
+      requirement: requirementsByStatus[expected[0]!],
+      subject: [request.payload.path, request.payload.user],
     }
   })
 }
@@ -173,6 +188,7 @@ export function findWrongContent(run: Run): Witness[] {
     const report = (observed: unknown, expected: string) => ({
       event: request.endEvent,
       because: `${describe(request)} returned ${JSON.stringify(observed) ?? 'nothing'}; expected ${expected}.`,
+      subject: [request.payload.path, request.payload.user],
     })
     const { video, comments, suggestions } = parts
     if ('video' in parts && (video?.id !== id || video.title !== `Video ${id}`))
@@ -207,6 +223,7 @@ export function findUnauthorizedChanges(run: Run): Witness[] {
     const report = (change: string) => ({
       event: writes.find((it) => resourceId(it) === id && isServed(it))?.endEvent,
       because: `${id} was ${change} without a valid request from ${author}; expected no change.`,
+      subject: [id, author],
     })
     if ((!row || row.deleted) && !changes.some(({ method }) => method === 'DELETE'))
       return report('deleted')
@@ -234,7 +251,12 @@ export function findLostWrites(run: Run): Witness[] {
           (row.revision === json.revision ? row.text === json.text : row.revision > json.revision)
     if (isStored) return []
     const because = `${describe(request)} was acknowledged, but the row is ${JSON.stringify(row) ?? 'missing'}; expected the change or a newer revision to be stored.`
-    return { event: request.endEvent, because }
+    return {
+      event: request.endEvent,
+      because,
+      requirement: 'put-is-stored',
+      subject: [request.payload.path, request.payload.user],
+    }
   })
 }
 
@@ -276,6 +298,7 @@ function findAvoidableFailures(run: Run): Witness[] {
     .map((request) => ({
       event: request.event,
       because: `${describe(request)} failed (${status(request) ?? request.error ?? 'no response'}) although its services were running; expected it to be handled.`,
+      subject: [request.payload.path, request.payload.user],
     }))
 }
 
@@ -302,7 +325,12 @@ export function findRedundantCalls(
     )
     if (earlier === undefined) return []
     const because = `${call.from} called ${service} for ${keyOf(call)} again after ${Math.round(call.sentMs - earlier.sentMs)} ms; expected a cache hit for ${run.knobs.keepMs} ms.`
-    return { event: call.event, because }
+    return {
+      event: call.event,
+      because,
+      requirement: 'cache-lifetime',
+      subject: [call.http?.path, call.from],
+    }
   })
 }
 
@@ -326,12 +354,16 @@ export function findStaleParts(run: Run, part: 'video' | 'suggestions'): Witness
       return {
         event,
         because: `${describe(request)} returned data that the ${service} service never sent; expected its unchanged response.`,
+        requirement: 'unchanged-suggestions',
+        subject: [request.payload.path, request.payload.user],
       }
     const ageMs = request.sentMs - Math.max(...sources.map(({ call }) => call.endMs!))
     if (ageMs <= run.knobs.keepMs) return []
     return {
       event,
       because: `${describe(request)} returned a response from ${service} that was ${Math.round(ageMs)} ms old; expected at most ${run.knobs.keepMs} ms.`,
+      requirement: ['cache-lifetime', 'unchanged-suggestions'],
+      subject: [request.payload.path, request.payload.user],
     }
   })
 }
@@ -373,6 +405,8 @@ export function findWrongGatewayErrors(run: Run): Witness[] {
     return {
       event: endEvent,
       because: `${http.path} returned ${http.status}; expected ${expected[0] ?? 'no error'}.`,
+      subject: http.path,
+      highlights: [http.status],
     }
   })
 }

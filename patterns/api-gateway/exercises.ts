@@ -41,6 +41,8 @@ function findCachedComments(run: Run): Witness[] {
     .map((request) => ({
       event: request.endEvent,
       because: `${describe(request)} returned cached comments; expected a call to the comments service.`,
+      requirement: 'comments-not-cached',
+      subject: [request.payload.path, request.payload.user],
     }))
 }
 
@@ -54,6 +56,7 @@ function findEarlyResponses(run: Run): Witness[] {
     .map(({ event }) => ({
       event,
       because: 'A statement ran after the response was sent; expected the service to wait for it.',
+      requirement: 'responds-after-statements',
     }))
 }
 
@@ -83,18 +86,32 @@ function findSlowOrIncompletePages(run: Run): Witness[] {
     .filter(isPage)
     .flatMap((page) => {
       const { sentMs, latencyMs = run.endMs - sentMs } = page
-      const report = (observed: string, expected: string) => ({
+      const report = (observed: string, expected: string, requirement?: string) => ({
         event: page.event,
         because: `${describe(page)} ${observed}; expected ${expected}.`,
+        requirement,
+        subject: [page.payload.path, page.payload.user],
       })
       if (page.outcome !== 'ok')
-        return report(`failed (${page.error ?? 'no response'})`, 'a page with `suggestions: null`')
+        return report(
+          `failed (${page.error ?? 'no response'})`,
+          'a page with `suggestions: null`',
+          'degraded-page',
+        )
       if (latencyMs > limits.outageMs)
-        return report(`took ${Math.round(latencyMs)} ms`, `at most ${limits.outageMs} ms`)
+        return report(
+          `took ${Math.round(latencyMs)} ms`,
+          `at most ${limits.outageMs} ms`,
+          'degraded-page',
+        )
       // The deadline leaves the service time to work off its backlog after a pause.
       const hasRecovered = sentMs > outage.untilMs + limits.recoveryMs
       if (hasRecovered && readParts(page).suggestions === null)
-        return report('has no suggestions after the service recovered', 'a complete page')
+        return report(
+          'has no suggestions after the service recovered',
+          'a complete page',
+          'page-recovers',
+        )
       return []
     })
 }
@@ -137,14 +154,14 @@ export default [
         checks: ['authenticated-only', 'invalid-tokens-rejected'],
       },
       {
+        id: 'rejects-unauthenticated',
         text: 'The gateway responds to any other request with 401 and `WWW-Authenticate: Bearer`, and it does not forward the request.',
         checks: ['authenticated-only', 'invalid-tokens-rejected'],
-        told: ['expected 401.', 'WWW-Authenticate'],
       },
       {
+        id: 'no-gateway-bypass',
         text: 'All three services respond with 401 or 403 to any caller other than the gateway, even if it has a valid user token.',
         checks: ['authenticated-only', 'no-bypass'],
-        told: ['bypassed the gateway'],
       },
     ],
     constraints: [
@@ -190,22 +207,22 @@ export default [
         trials: ['same-id', 'races'],
       },
       {
+        id: 'delete-status',
         text: "A `DELETE` for the user's own comment deletes it and returns 204, even if it is repeated. For an ID that never existed, it returns 404.",
-        told: ['expected 404'],
       },
     ],
     constraints: [
       {
+        id: 'put-is-stored',
         text: "A `PUT` that creates a comment or edits the user's own comment stores it and returns 204, also for a repetition of the latest write.",
-        told: ['was acknowledged'],
       },
       {
+        id: 'conflict-status',
         text: 'It returns 409 and changes nothing if the comment is deleted, belongs to another video, or already has a higher revision or the same revision with other text. An invalid body returns 400.',
-        told: ['expected 409', 'expected 400'],
       },
       {
+        id: 'responds-after-statements',
         text: 'The service responds only after its statements have finished. If the database is unavailable, the request fails with a 5xx status.',
-        told: ['A statement ran after'],
       },
       'The table keeps its columns.',
     ],
@@ -246,12 +263,12 @@ export default [
         checks: ['personal-cache', 'correct-content'],
       },
       {
+        id: 'cache-lifetime',
         text: 'An instance reuses a successful response for `keepMs` milliseconds and no longer, even if the service is unavailable. A value of 0 disables caching.',
-        told: ['expected a cache hit', 'ms old'],
       },
     ],
     constraints: [
-      { text: 'Failures and comments are never cached.', told: ['cached comments'] },
+      { id: 'comments-not-cached', text: 'Failures and comments are never cached.' },
       { text: 'All users still share the cached videos.', checks: ['cache-hits'] },
       'Concurrent misses may each call the service.',
     ],
@@ -311,18 +328,18 @@ export default [
         checks: ['fast-pages', 'comments-latency'],
       },
       {
+        id: 'degraded-page',
         text: 'If the suggestions service crashes or stops responding, the client still gets each page within 350 ms, with status 200 and `suggestions: null`.',
-        told: ['a page with', 'at most 350 ms'],
       },
       {
+        id: 'page-recovers',
         text: 'Pages are complete again within 500 ms after the service restarts or resumes.',
-        told: ['after the service recovered'],
       },
     ],
     constraints: [
       {
+        id: 'unchanged-suggestions',
         text: 'All suggestions that the API returns are the unchanged response of the suggestions service for that user and video, at most `keepMs` milliseconds old.',
-        told: ['never sent', 'ms old'],
       },
       {
         text: 'If the video or the comments cannot be loaded, the page still fails as it does now.',

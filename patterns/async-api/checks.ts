@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface JobRow {
   id: string
   customer: string
@@ -119,6 +121,8 @@ export function findMissingResults(run: Run): Witness[] {
       return {
         event: getLastEvent(request),
         because: `the customer has no result for ${nameReport(request)} after ${waited}${cause}; expected the report or the job's error`,
+        requirement: 'outcome-delivered',
+        subject: nameReport(request),
       }
     })
 }
@@ -133,7 +137,11 @@ export function findWrongResults(run: Run): Witness[] {
       const cause = ['queued', 'running'].includes(request.result?.status)
         ? '. The client stopped polling before the job had finished'
         : ''
-      return { event, because: `the customer received ${actual}; expected ${expected}${cause}` }
+      return {
+        event,
+        because: `the customer received ${actual}; expected ${expected}${cause}`,
+        subject: request.payload.customer,
+      }
     }
     const endMs = request.endMs!
     const requiredMs = answered
@@ -147,6 +155,7 @@ export function findWrongResults(run: Run): Witness[] {
     return {
       event,
       because: `${nameReport(request)} was delivered after ${formatSeconds(workedMs)} of work in total; expected at least ${formatSeconds(requiredMs)}`,
+      subject: nameReport(request),
     }
   })
 }
@@ -176,6 +185,7 @@ export function findRepeatedBuilds(run: Run): Witness[] {
     return {
       event: repeated.event,
       because: `${repeated.instance} started a second build of ${nameReport(request)} after ${formatSeconds(repeated.atMs - first.atMs)}, although ${first.instance} had not failed; expected one build. No lease protected the job at that time`,
+      subject: [nameReport(request), first.instance, repeated.instance],
     }
   })
 }
@@ -237,6 +247,7 @@ export default [
         .map((request) => ({
           event: getLastEvent(request),
           because: `${nameReport(request)} has ${findJobs(run, request).length} jobs; expected 1`,
+          subject: nameReport(request),
         })),
     { id: 'one-job-per-request', role: 'invariant', when: hasJobs },
   ),

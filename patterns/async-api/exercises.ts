@@ -75,23 +75,31 @@ function findWaitViolations(run: Run): Witness[] {
     return {
       event: getLastEvent(request),
       because: `the customer waited ${formatSeconds(waitMs)} during a permanent outage; expected an error after ${formatSeconds(minWaitMs)} to ${formatSeconds(maxWaitMs)}`,
+      requirement: 'gives-up',
     }
   })
 }
 
 /** Returns the shortest and the longest permitted wait after a call, and the reason. */
-function getPermittedWait(call: CallView): [minMs: number, maxMs: number, cause: string] {
-  if (hasFailed(call)) return [1_000, 6_000, 'a failed request']
+function getPermittedWait(
+  call: CallView,
+): [minMs: number, maxMs: number, cause: string, requirement: string] {
+  if (hasFailed(call)) return [1_000, 6_000, 'a failed request', 'retries-failures']
   const seconds = call.http?.response?.headers['retry-after']
-  if (seconds === undefined) return [0, 1_000, 'the final status']
-  return [Number(seconds) * 1_000, Number(seconds) * 1_000 + 1_000, `Retry-After: ${seconds}`]
+  if (seconds === undefined) return [0, 1_000, 'the final status', 'prompt-response']
+  return [
+    Number(seconds) * 1_000,
+    Number(seconds) * 1_000 + 1_000,
+    `Retry-After: ${seconds}`,
+    'honors-retry-after',
+  ]
 }
 
 function findMistimedPolls(run: Run): Witness[] {
   return listReportRequests(run).flatMap((request) => {
     const calls = listApiCalls(run, request)
     return calls.flatMap((call, index) => {
-      const [minMs, maxMs, cause] = getPermittedWait(call)
+      const [minMs, maxMs, cause, requirement] = getPermittedWait(call)
       // After the final status, the customer's wait counts, even if the client polls again.
       const next = minMs === 0 ? undefined : calls[index + 1]
       const waitMs = (next?.sentMs ?? getEndMs(run, request)) - getEndMs(run, call)
@@ -100,6 +108,7 @@ function findMistimedPolls(run: Run): Witness[] {
       return {
         event: next?.event ?? getLastEvent(request),
         because: `the client waited ${formatSeconds(waitMs)} after ${cause}; expected ${formatSeconds(minMs)} to ${formatSeconds(maxMs)}`,
+        requirement,
       }
     })
   })
@@ -116,6 +125,7 @@ function findRejectedWebhooks(run: Run): Witness[] {
     return {
       event: getLastEvent(call),
       because: `a webhook ended with ${http?.status ?? outcome}; expected a 2xx response within 1 s`,
+      requirement: 'webhook-acknowledged',
     }
   })
 }
@@ -139,6 +149,7 @@ function findLateResult(run: Run, request: CallView): Witness[] {
     .map(([atMs, cause]) => ({
       event: getLastEvent(request),
       because: `the customer waited ${formatSeconds(endMs - atMs)} after ${cause}; expected at most 2 s`,
+      requirement: 'prompt-outcome',
     }))
 }
 
@@ -148,13 +159,22 @@ function findExcessRequests(run: Run, request: CallView): Witness[] {
   const limit = 3 + Math.floor((getEndMs(run, request) - request.sentMs) / 20_000)
   if (polls.length > limit) {
     const because = `the client sent ${polls.length} status requests for ${nameReport(request)}; expected at most ${limit}`
-    return [{ event: polls[limit]!.event, because }]
+    return [
+      {
+        event: polls[limit]!.event,
+        because,
+        requirement: 'few-status-requests',
+        subject: nameReport(request),
+      },
+    ]
   }
   return calls
     .filter((call, index) => index >= 4 && call.sentMs - calls[index - 4]!.sentMs < 1_000)
     .map(({ event }) => ({
       event,
       because: `the client sent 5 requests for ${nameReport(request)} within 1 s; expected at most 4`,
+      requirement: 'bounded-retries',
+      subject: nameReport(request),
     }))
 }
 
@@ -169,6 +189,7 @@ function findLateRequests(run: Run, request: CallView): Witness[] {
     return {
       event: getLastEvent(call),
       because: `the client sent no request for ${formatSeconds(waitMs)} after ${cause}; expected at most ${formatSeconds(limitMs)}`,
+      requirement: hasFailed(call) ? 'bounded-retries' : 'fallback-polling',
     }
   })
 }
@@ -204,13 +225,13 @@ function findLostProgress(run: Run): Witness[] {
     const extraWork = listWork(run).find(({ event }) => event > lastCrash)
     if (!extraWork) return []
     const because = `the job was resumed after ${crashes} interrupted attempts; expected it to fail`
-    return [{ event: extraWork.event, because }]
+    return [{ event: extraWork.event, because, requirement: 'attempt-limit' }]
   }
   const repeated = measureRepeatedQuarters(run)
   const allowed = crashes + 2 * countOutages(run)
   if (repeated > allowed) {
     const because = `the number of repeated quarters is ${repeated}; expected at most ${allowed}`
-    return [{ event: listWork(run).at(-1)?.event, because }]
+    return [{ event: listWork(run).at(-1)?.event, because, requirement: 'little-repeated-work' }]
   }
   if (countOutages(run) > 0) return []
   const { reportMs } = run.knobs
@@ -221,6 +242,8 @@ function findLostProgress(run: Run): Witness[] {
     return {
       event: getLastEvent(request),
       because: `the customer waited ${formatSeconds(waitMs)} for ${nameReport(request)}; expected at most ${formatSeconds(limitMs)}`,
+      requirement: 'bounded-wait',
+      subject: nameReport(request),
     }
   })
 }
@@ -243,6 +266,7 @@ function findSlowRecoveries(run: Run): Witness[] {
     return {
       event: resumed?.event ?? crash.event,
       because: `no worker claimed the job for ${formatSeconds(waitMs)} after ${crash.instance} crashed; expected at most ${formatSeconds(maxRecoveryMs)}. A job cannot be claimed until its lease expires`,
+      requirement: 'job-reclaimed',
     }
   })
 }
@@ -323,12 +347,12 @@ const suspendedClientChecks = ['every-customer-gets-result', 'accepted-jobs-fini
 
 const resultRequirements = [
   {
+    id: 'outcome-delivered',
     text: "Every customer receives the job's outcome in the current format, also if the job fails, waits in the queue, or restarts after a worker crash.",
-    told: ['has no result'],
   },
   {
+    id: 'gives-up',
     text: "If the client has no outcome 10 minutes after the customer's request, the handler throws an error within the next 90 s, as it does in the starting code.",
-    told: ['permanent outage'],
   },
   { text: 'No request stays open for more than 2 s.', checks: ['no-call-stays-open'] },
   'Grading varies the duration of the jobs.',
@@ -371,8 +395,8 @@ export default [
       { text: 'Without a fault, each report is built once.', trials: ['main'] },
       { text: 'This holds for reports that take up to 80 s.', trials: ['long'] },
       {
+        id: 'job-reclaimed',
         text: 'After a worker crashes, a free worker claims its job within 25 s.',
-        told: ['no worker claimed'],
       },
     ],
     constraints: [
@@ -420,18 +444,18 @@ export default [
     task: 'The client polls every 5 s, so most of its status requests are wasted. In this exercise, the 202 response and every response about an unfinished job have a `Retry-After` header with an estimate in seconds. Change `client.ts` to follow it.',
     checklist: [
       {
+        id: 'honors-retry-after',
         text: 'After each response with `Retry-After`, the next request for that job comes no earlier than the header specifies and at most 1 s later.',
-        told: ['after Retry-After'],
       },
       {
+        id: 'prompt-response',
         text: 'The customer receives a response within 1 s of the final status.',
-        told: ['after the final status'],
       },
     ],
     constraints: [
       {
+        id: 'retries-failures',
         text: 'After a timeout, a connection error, or a 5xx response, the client retries 1 to 6 s later. The function `send` already does this.',
-        told: ['after a failed request'],
       },
       ...resultRequirements,
     ],
@@ -488,28 +512,28 @@ export default [
     task: 'In this exercise, a worker that finishes a job sends `POST /webhooks/reports` to the client once, with the JSON body `{ id }`. The webhook can be lost, late, or duplicated, and it can arrive before the 202 response. Change `client.ts` to use it and to poll only as a fallback.',
     checklist: [
       {
+        id: 'webhook-acknowledged',
         text: 'The client responds to every webhook with a 2xx status within 1 s, even if it is not waiting for that job.',
-        told: ['a webhook ended'],
       },
       {
+        id: 'prompt-outcome',
         text: 'The customer receives the outcome within 2 s after the client has both the webhook and the 202 response, or a final status from the status endpoint.',
-        told: ['expected at most 2 s'],
       },
       {
+        id: 'fallback-polling',
         text: 'While the customer waits, the client sends a status request within 35 s after each response about that job, including the 202 response.',
-        told: ['after a response from the API'],
       },
       {
+        id: 'few-status-requests',
         text: 'For each job, it sends at most 3 status requests, plus 1 for every full 20 s that the customer waits.',
-        told: ['status requests for'],
       },
     ],
     constraints: [
       'The limit of 2 s extends until 7 s after the last failed request for the job.',
       'A submission that is repeated after the 202 response counts as a status request. Failed requests do not count toward the maximum.',
       {
+        id: 'bounded-retries',
         text: 'The client retries within 6 s after a timeout, a connection error, or a 5xx response, and it sends at most 4 requests for a job in any second. The function `send` already retries in this way.',
-        told: ['after a failed request', 'sent 5 requests'],
       },
       ...resultRequirements,
     ],
@@ -564,23 +588,23 @@ export default [
     task: 'If a worker crashes, the next attempt builds all four quarters of the report again. Change `worker.ts` so that it resumes the job instead. You can create a table with `db.migrate`.',
     checklist: [
       {
+        id: 'little-repeated-work',
         text: 'Each crash of a busy worker repeats at most one quarter, even if the same job is interrupted several times. A pause or a database outage may repeat two, and nothing else repeats any.',
-        told: ['repeated quarters'],
       },
       {
         text: 'Every customer receives the same report or error as before, even if the database is down for a few seconds or a worker pauses for longer than its lease.',
         checks: ['results-are-correct', 'every-customer-gets-result'],
       },
       {
+        id: 'attempt-limit',
         text: 'A job still fails after five interrupted attempts, even if they made progress, and not earlier.',
-        told: ['interrupted attempts'],
       },
     ],
     constraints: [
       'Each quarter comes from `buildQuarter`. Grading varies `reportMs`.',
       {
+        id: 'bounded-wait',
         text: 'If a worker is free, a customer waits for at most `reportMs` plus 15 s. Each crash of a busy worker may add 25 s plus the duration of one quarter. This limit does not apply to runs with a pause or a database outage.',
-        told: ['the customer waited'],
       },
     ],
     success: 'With checkpoints, a crash costs one quarter instead of the whole report.',

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 const pageCpuMs = 30
 const maxReversals = 10
 const maxP95Ms = 250
@@ -73,6 +75,7 @@ export function findHighLatency(run: Run, limitMs: number): Witness | undefined 
       atMost: limitMs,
     }),
     because: `P95 latency was ${formatMs(p95Ms)}. Expected at most ${formatMs(limitMs)}. When the slowest request arrived, ${running} servers were running for ${rate} requests per second, and one server can handle ${Math.floor(1_000 / pageCpuMs)}.`,
+    requirement: 'p95-latency',
   }
 }
 
@@ -83,6 +86,7 @@ export function findFlapping(run: Run): Witness | undefined {
     event: reversals[maxReversals]!.event,
     ...evidence.count('Reversals of the autoscaler', reversals, { atMost: maxReversals }),
     because: `The autoscaler reversed between scaling out and scaling in ${reversals.length} times in this run. Expected at most ${maxReversals} reversals, which it exceeds here.`,
+    requirement: 'small-stable-fleet',
   }
 }
 

@@ -33,6 +33,7 @@ function findHighCost(run: Run, limit: number): Witness | undefined {
   const sizes = [run.knobs.minServers, ...listScalingActions(run).map(({ size }) => size)]
   return {
     because: `The average fleet size was ${average} servers. Expected at most ${limit}. The fleet grew to ${Math.max(...sizes)} servers and still had ${sizes.at(-1)} at the end of the night.`,
+    requirement: 'small-stable-fleet',
   }
 }
 
@@ -65,7 +66,7 @@ function findEarlyStop(run: Run): Witness | undefined {
         ? ' The autoscaler restarted in between and lost its variables.'
         : ''
       const because = `The autoscaler stopped ${server} ${formatMs(atMs - lastStartMs)} after it started a server. Expected a cooldown of at least ${formatMs(cooldownMs)}.${cause}`
-      return { event, because }
+      return { event, because, requirement: 'cooldown', subject: server }
     }
   }
   return undefined
@@ -78,7 +79,7 @@ function findIdleFleet(run: Run): Witness | undefined {
     const gapMs = (next?.atMs ?? run.endMs) - Math.max(atMs, nightMs)
     if (size <= run.knobs.minServers || gapMs <= maxScaleInGapMs) continue
     const because = `At night, the fleet stayed at ${size} servers for ${formatMs(gapMs)}. Expected it to shrink within ${formatMs(maxScaleInGapMs)}.`
-    return { event: next?.event, because }
+    return { event: next?.event, because, requirement: 'shrinks-at-night' }
   }
   return undefined
 }
@@ -125,7 +126,7 @@ function findLateReplacement(run: Run): Witness | undefined {
     if (stop !== undefined && stop.atMs - atMs <= maxDetectionMs) continue
     const observed = stop ? `stopped it after ${formatMs(stop.atMs - atMs)}` : 'never stopped it'
     const because = `${instance} failed, and the autoscaler ${observed}. Expected it to do so within ${formatMs(maxDetectionMs)}.`
-    return { event, because }
+    return { event, because, requirement: 'detects-failure' }
   }
   return undefined
 }
@@ -137,7 +138,7 @@ function findNeedlessReplacement(run: Run): Witness | undefined {
   )
   if (stop === undefined) return undefined
   const because = `The autoscaler stopped ${stop.server}, which had not crashed or paused for more than ${formatMs(maxPauseMs)}. Expected it to keep the server.`
-  return { event: stop.event, because }
+  return { event: stop.event, because, subject: stop.server }
 }
 
 /** Finds an evaluation that shrank the fleet during a partition or a server failure. */
@@ -229,8 +230,8 @@ export default [
         text: `It returns no server because of a pause of ${maxPauseMs} ms or less, even if pauses repeat.`,
       },
       {
+        id: 'detects-failure',
         text: 'It returns a crashed or hung server within 2 s. Either one server hangs, or up to three of the four crash together.',
-        told: ['Expected it to do so within'],
       },
     ],
     constraints: [
@@ -311,20 +312,20 @@ export default [
     task: 'This autoscaler adds a server whenever CPU utilization is above 50% and otherwise removes one, so it flaps. Add a cooldown for scaling in.',
     checklist: [
       {
+        id: 'cooldown',
         text: 'After it scales out, it does not scale in for 2 s, even if it restarts in between.',
-        told: ['Expected a cooldown'],
       },
       {
+        id: 'p95-latency',
         text: 'It keeps up with the morning traffic, so P95 latency is at most 250 ms.',
-        told: ['P95 latency'],
       },
       {
+        id: 'shrinks-at-night',
         text: 'The fleet shrinks at night: from 15 s onward, it never keeps a size above its minimum for more than 2.5 s.',
-        told: ['Expected it to shrink'],
       },
       {
+        id: 'small-stable-fleet',
         text: 'The fleet averages at most 7.5 servers and reverses direction at most 10 times.',
-        told: ['average fleet size', 'reversals'],
       },
     ],
     constraints: [

@@ -1,6 +1,8 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 import { shortMonthDownShare } from './lab.ts'
 
+export const explicitSubjects = true
+
 const shortMonth = 'thirty-days'
 const monthScenarios = ['month', 'chain', 'alone']
 
@@ -119,7 +121,11 @@ export function findWrongPage(run: Run, optionalPart?: string): Witness | undefi
       const expectation =
         expected[0] ?? `${fallback}, because no server returned ${part} during the request`
       const because = `The page has ${observed} for its ${part}. Expected ${expectation}.`
-      return { event: endEvent, because }
+      return {
+        event: endEvent,
+        because,
+        requirement: ['correct-page', part === 'offers' ? 'correct-offers' : 'correct-seats'],
+      }
     }
   }
   return undefined
@@ -142,6 +148,7 @@ function findAvoidableFailure(run: Run): Witness | undefined {
         `A request failed although ${healthy.join(' and ')} stayed healthy. Expected a page. ` +
         `The shop called ${tried.slice(0, 4).join(', then ') || 'no server'}. ` +
         `Availability in this run is ${formatPercent(measureAvailability(run))}.`,
+      subject: healthy,
     }
   }
   return undefined
@@ -159,6 +166,7 @@ export function findLateResponse(run: Run, limitMs: number): Witness | undefined
       because:
         `A visitor waited ${formatMs(waitMs)}. ` +
         `Expected a page or an error within ${formatMs(limitMs)}.`,
+      requirement: 'timely-response',
     }
   }
   return undefined

@@ -60,6 +60,7 @@ function findWrongBudget(run: Run): Witness | undefined {
       because:
         `\`getBudget\` returned ${JSON.stringify(poll.result) ?? 'an error'}. Expected ` +
         `${JSON.stringify(expected)}, which counts each valid request once.`,
+      requirement: ['budget-accounting', 'budget-unchanged'],
     }
   }
   return undefined
@@ -74,7 +75,7 @@ function findAcceptedInvalidRequest(run: Run): Witness | undefined {
     )
   if (!request) return undefined
   const because = 'A request with an invalid show succeeded. Expected an error.'
-  return { event: getLastEvent(request), because }
+  return { event: getLastEvent(request), because, requirement: 'budget-accounting' }
 }
 
 const findWrongAccounting = (run: Run) => findAcceptedInvalidRequest(run) ?? findWrongBudget(run)
@@ -92,6 +93,7 @@ function findUnbalancedLoad(run: Run): Witness | undefined {
     return {
       event: getLastEvent(request),
       because,
+      requirement: 'few-calls',
       ...evidence.count('Calls for one request', callsByRequest.get(request.request)!, {
         atMost: 1,
       }),
@@ -105,7 +107,12 @@ function findUnbalancedLoad(run: Run): Witness | undefined {
   const idle = servers.find((server) => !calls.some(({ to }) => to === server))
   if (!idle) return undefined
   const because = `${idle} received none of the first ${early.length} requests. Expected at least 1.`
-  return { event: getLastEvent(early.at(-1)!), because }
+  return {
+    event: getLastEvent(early.at(-1)!),
+    because,
+    requirement: 'all-servers-used',
+    subject: idle,
+  }
 }
 
 function findMissingPart(run: Run): Witness | undefined {
@@ -120,6 +127,7 @@ function findMissingPart(run: Run): Witness | undefined {
       return {
         event,
         because: 'The offers are null although server#2 was healthy. Expected offers.',
+        requirement: 'correct-offers',
       }
     }
   }
@@ -170,7 +178,7 @@ function findExcessCalls(run: Run, averageCalls = 0): Witness | undefined {
   const observed = Math.max(count, averageCalls)
   if (observed <= maxCalls * getCallFactor(run)) return undefined
   const because = `The shop made ${observed} calls for one request. Expected at most ${maxCalls}.`
-  return { event: getLastEvent(request), because }
+  return { event: getLastEvent(request), because, requirement: ['few-calls', 'bounded-calls'] }
 }
 
 const burnRateThreshold = 4
@@ -210,12 +218,11 @@ function findWrongAlert(run: Run): Witness | undefined {
         `The alert returned ${JSON.stringify(poll.result) ?? 'an error'} at burn rates of about ` +
         `${long![bound].toFixed(1)} over 20 s and ${short![bound].toFixed(1)} over 5 s. ` +
         `Expected \`firing\` to be ${mustFire || !mayFire ? mustFire : 'a boolean'}.`,
+      requirement: mustFire ? 'alert-fires' : undefined,
     }
   }
   return undefined
 }
-
-const accountingFailures = ['`getBudget` returned', 'invalid show']
 
 function findExceededBudget(run: Run): Witness | undefined {
   const [failures, allowed] = [listFailures(run), countAllowedFailures(run)]
@@ -271,8 +278,8 @@ export default [
       },
       { text: 'Each request receives a page or an error within 1 s.' },
       {
+        id: 'few-calls',
         text: `A request causes at most ${maxCalls} calls, and only one while all servers are healthy.`,
-        told: ['calls for one request', 'while all servers were healthy'],
       },
     ],
     constraints: [
@@ -282,10 +289,10 @@ export default [
         checks: ['correct-pages'],
       },
       {
+        id: 'all-servers-used',
         text: 'Until the first outage, every server receives some of the requests.',
-        told: ['received none'],
       },
-      { text: budgetRule, told: accountingFailures },
+      { id: 'budget-accounting', text: budgetRule },
       'Do not change `renderFromParts`.',
     ],
     success: 'The shop now hides any outage that leaves one server healthy, within a bounded time.',
@@ -368,20 +375,20 @@ export default [
       {
         text: 'If the server is up for one uninterrupted second within the first 7 s of a request, the request receives its page by the end of that second.',
       },
-      { text: 'Each request receives a page or an error within 8 s.', told: ['A visitor waited'] },
+      { id: 'timely-response', text: 'Each request receives a page or an error within 8 s.' },
       {
+        id: 'bounded-calls',
         text: `The shop makes at most ${maxCalls} calls per request.`,
-        told: ['calls for one request'],
       },
     ],
     constraints: [
       'The server can crash or hang for any length of time, and it responds within 100 ms while it is up.',
       {
+        id: 'correct-page',
         text: 'Each page is the `{ seats, offers }` that the server returned for that show during the request. Without such a response, the request fails with an error.',
         checks: ['bounded-retries', 'correct-pages'],
-        told: ['The page has'],
       },
-      { text: budgetRule, told: accountingFailures },
+      { id: 'budget-accounting', text: budgetRule },
     ],
     success: 'This is time redundancy: a short outage now causes a slow page instead of an error.',
     question: 'Why do immediate retries barely improve availability?',
@@ -464,21 +471,21 @@ export default [
     checklist: [
       { text: 'A request succeeds if `server#1` stays healthy for its whole duration.' },
       {
+        id: 'correct-offers',
         text: '`offers` is what `server#2` returned for that show during the request. It can be `null` unless `server#2` stays healthy for the whole request.',
-        told: ['for its offers', 'The offers are null'],
       },
       {
+        id: 'timely-response',
         text: 'Each request receives a page or an error within 500 ms.',
-        told: ['A visitor waited'],
       },
     ],
     constraints: [
       `There are two servers, and they fail only by crashing. ${healthRule}`,
       {
+        id: 'correct-seats',
         text: '`seats` is what `server#1` returned for that show during the request. Without such a response, the request fails with an error.',
-        told: ['for its seats'],
       },
-      { text: `A page without offers is a success. ${budgetRule}`, told: accountingFailures },
+      { id: 'budget-accounting', text: `A page without offers is a success. ${budgetRule}` },
     ],
     success: 'An outage of the offers now degrades the page instead of failing it.',
     question: 'What is the availability of the page now, and why?',
@@ -538,8 +545,8 @@ export default [
     task: 'The alert in `lib/slo.ts` fires only when the error budget is already exhausted, and it keeps firing after the incident. Replace it with a burn rate alert. The burn rate of a window is the fraction of its page requests that failed, divided by the fraction that the SLO allows to fail.',
     checklist: [
       {
+        id: 'alert-fires',
         text: `\`getAlert\` returns \`{ firing: true }\` if the burn rate exceeds ${burnRateThreshold} over both the last 20 s and the last 5 s.`,
-        told: ['to be true'],
       },
       {
         text: `It returns \`{ firing: false }\` if either rate is below ${burnRateThreshold}. A window without requests has a burn rate of 0.`,
@@ -550,7 +557,7 @@ export default [
       `If the lower rate is exactly ${burnRateThreshold}, both results are accepted.`,
       'A request belongs to a window if it completed in that window.',
       'Both windows end at the time of the `getAlert` call. Their starts may be off by up to 1 s, so you can count in one-second buckets.',
-      { text: '`getBudget` returns the same counts as before.', told: ['`getBudget` returned'] },
+      { id: 'budget-unchanged', text: '`getBudget` returns the same counts as before.' },
     ],
     success: 'The alert now fires while budget remains, and it stops soon after the incident.',
     question: 'Why does the alert need two windows?',

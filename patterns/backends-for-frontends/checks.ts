@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const maxP95Ms = 250
 const maxBodyBytes = 16_384
 
@@ -161,7 +163,7 @@ export function describeFailure(call: CallView): Witness {
   const status = call.http?.status
   const reason = status ? `status ${status}` : (call.error ?? call.outcome).replace(/\.$/, '')
   const because = `${describeClient(call)} failed (${reason}). Expected it to succeed.`
-  return { event: getEndEvent(call), because }
+  return { event: getEndEvent(call), because, requirement: 'mobile-succeeds' }
 }
 
 /** Returns the error that the request must receive, or undefined if it must succeed. */
@@ -218,7 +220,11 @@ function findSlowScreens(run: Run): Witness | undefined {
     .sort((a, b) => b.waitedMs - a.waitedMs)
   const because = `The P95 latency of mobile clients is ${p95} ms. Expected at most ${maxP95Ms} ms.`
   // The figure draws the screens of phones, but not the queries of tablets.
-  return { event: (slow.find(({ from }) => from === 'people') ?? slow[0]!).lastEvent, because }
+  return {
+    event: (slow.find(({ from }) => from === 'people') ?? slow[0]!).lastEvent,
+    because,
+    requirement: 'mobile-latency',
+  }
 }
 
 /** Finds the REST responses without a 5xx status although the catalog did not respond. */

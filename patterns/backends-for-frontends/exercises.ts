@@ -93,7 +93,7 @@ function findEndpointProblem(run: Run, hasThumbnails: boolean): Witness | undefi
     const counts = ['web-api', 'catalogue', 'reviews'].map((s) => listCalls(run, s, screen).length)
     if (counts[0]! > 0 || counts[1]! > 1 || counts[2]! > 1) {
       const because = `One screen caused ${counts[0]} calls to web-api, ${counts[1]} to catalogue, and ${counts[2]} to reviews. Expected none to web-api and at most one to each of the others.`
-      return { event, because }
+      return { event, because, requirement: 'few-backend-calls' }
     }
     if (hasFailed(screen)) {
       if (!overlapsOutage(run, screen, ['catalogue'])) return describeFailure(screen)
@@ -104,7 +104,11 @@ function findEndpointProblem(run: Run, hasThumbnails: boolean): Witness | undefi
     }
     const latencyMs = Math.round(getLatencyMs(run, screen))
     if (latencyMs > 500 && !overlapsOutage(run, screen, ['catalogue'])) {
-      return { event, because: `A screen took ${latencyMs} ms. Expected at most 500 ms.` }
+      return {
+        event,
+        because: `A screen took ${latencyMs} ms. Expected at most 500 ms.`,
+        requirement: 'fast-screen',
+      }
     }
     // The lab's checks compare the values of the other fields.
     const body = call && getJson(call)
@@ -117,13 +121,17 @@ function findEndpointProblem(run: Run, hasThumbnails: boolean): Witness | undefi
     if (difference) {
       const request = width === undefined ? 'Without a width' : `For a width of ${width}`
       const subject = hasThumbnails ? request : "In the BFF's response"
-      return { event, because: `${subject}, ${difference}` }
+      return {
+        event,
+        because: `${subject}, ${difference}`,
+        requirement: width === undefined ? 'old-apps-unchanged' : 'thumbnail-fits',
+      }
     }
   }
   const total = callsFromBff('catalogue')
   if (total <= screens.length && callsFromBff('web-api') === 0) return findTimeoutProblem(run)
   const because = `The BFF made ${total} calls to catalogue and ${callsFromBff('web-api')} to web-api. Expected at most ${screens.length} and 0.`
-  return { because }
+  return { because, requirement: 'few-backend-calls' }
 }
 
 /** Repeats the sample data of `lib/products.ts`, because this exercise can change the catalog. */
@@ -158,7 +166,7 @@ function findWrongCatalogData(run: Run): Witness[] {
     const difference = findDifference(getJson(call), expected)
     if (!difference) return []
     const because = `In the catalog's response to GET ${path}, ${difference}`
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, requirement: 'discounted-price', subject: path }
   })
 }
 
@@ -188,7 +196,7 @@ function findChangedError(run: Run): Witness | undefined {
     const actual = `${status ?? 'no status'} ${response?.body ?? ''}`
     if (actual === expected) continue
     const because = `GET ${path} returned \`${actual}\`. Expected the unchanged error \`${expected}\`.`
-    return { event: getEndEvent(call), because }
+    return { event: getEndEvent(call), because, requirement: 'endpoints-unchanged', subject: path }
   }
   return undefined
 }
@@ -236,7 +244,7 @@ function findRoutingProblem(run: Run): Witness | undefined {
   )
   if (direct) {
     const because = `The gateway called ${direct.service}. Expected it to call only the two backends.`
-    return { event: direct.event, because }
+    return { event: direct.event, because, requirement: 'endpoints-unchanged' }
   }
   const failed = listMobileRequests(run).find(
     (call) => hasFailed(call) && !overlapsOutage(run, call, ['catalogue']),
@@ -247,18 +255,22 @@ function findRoutingProblem(run: Run): Witness | undefined {
   if (p95 > maxP95Ms && run.events('pause').length === 0) {
     const slow = listMobileRequests(run).find((call) => getLatencyMs(run, call) > p95 - 1)!
     const because = `The P95 latency of mobile clients is ${p95} ms. Expected at most ${maxP95Ms} ms.`
-    return { event: getEndEvent(slow), because }
+    return { event: getEndEvent(slow), because, requirement: 'mobile-latency' }
   }
   for (const request of run.requests().filter(({ from }) => from === 'browsers')) {
     const event = getEndEvent(request)
     const { path, status } = request.http!
     if (listCalls(run, 'phone-api', request).length > 0) {
-      return { event, because: `A browser's ${path} request reached phone-api. Expected web-api.` }
+      return {
+        event,
+        because: `A browser's ${path} request reached phone-api. Expected web-api.`,
+        requirement: 'browsers-unchanged',
+      }
     }
     const isServed = listCalls(run, 'web-api', request).some(({ outcome }) => outcome === 'ok')
     if (!isServed && !isPending(request) && (status ?? 0) < 500) {
       const because = `A browser received status ${status ?? 'none'} without a response from web-api. Expected 5xx.`
-      return { event, because }
+      return { event, because, requirement: 'browsers-unchanged' }
     }
   }
   return findTimeoutProblem(run) ?? findChangedError(run) ?? findChangedQueryResult(run)
@@ -271,7 +283,7 @@ function findWebRequest(run: Run): Witness | undefined {
   if (call === undefined) return undefined
   const screen = listScreens(run).find(({ request }) => request === call.request)
   const because = `The app requested ${call.http!.path}, which returns the website's data. Expected only one request to the mobile BFF.`
-  return { event: (screen ?? call).lastEvent, because }
+  return { event: (screen ?? call).lastEvent, because, subject: call.http!.path }
 }
 
 const skipWebScenarios = {
@@ -282,12 +294,12 @@ const skipWebScenarios = {
   },
 }
 const callLimit = {
+  id: 'few-backend-calls',
   text: 'For each screen, the BFF calls `catalogue` and `reviews` at most once each, and it does not call `web-api`.',
-  told: ['calls to web-api', 'calls to catalogue'],
 }
 const latencyLimit = {
+  id: 'fast-screen',
   text: 'Unless `catalogue` is slow or down, the app receives the screen within 500 ms.',
-  told: ['A screen took'],
 }
 
 export default [
@@ -380,12 +392,12 @@ export default [
     task: 'The category screen has no images. A new version of the app sends its thumbnail width in pixels, as in `GET /mobile/categories/42?width=300`. Make the mobile BFF add `thumbnailUrl` to each product, and change nothing else.',
     checklist: [
       {
+        id: 'thumbnail-fits',
         text: '`thumbnailUrl` is the URL of the narrowest image that is at least `width` pixels wide. If no image is that wide, it is the widest one. If the product has no images, it is `null`.',
-        told: ['For a width of'],
       },
       {
+        id: 'old-apps-unchanged',
         text: 'Older apps send no `width`, and their responses do not change.',
-        told: ['Without a width'],
       },
     ],
     constraints: [
@@ -429,8 +441,8 @@ export default [
     task: 'Products now have a `discountPercent`, and each team has implemented the sale itself. The app and the web product page round differently, and the category page and GraphQL still show the list price. Remove the inconsistency.',
     checklist: [
       {
+        id: 'discounted-price',
         text: 'In both endpoints of `catalogue`, whose price checkout charges, `priceCents` is the list price reduced by `discountPercent` and rounded down to a whole cent. The result is exact: 30% off 90 cents is 63 cents.',
-        told: ["In the catalog's response"],
       },
       {
         text: 'Every other response that contains `priceCents` has the same price, including GraphQL responses.',
@@ -488,18 +500,18 @@ export default [
     task: 'Phones, tablets, and browsers all send queries to `POST /graphql`, which `web-api` executes, so mobile clients wait during a web spike and fail when `web-api` crashes. Isolate them. You cannot change the clients, but only mobile clients send the header `x-client: mobile`.',
     checklist: [
       {
+        id: 'mobile-latency',
         text: `Mobile P95 latency is at most ${maxP95Ms} ms unless \`catalogue\` or \`reviews\` is slow.`,
         checks: ['mobile-queries-isolated', 'web-rush-not-slow'],
-        told: ['The P95 latency'],
       },
       {
+        id: 'mobile-succeeds',
         text: 'Neither the spike nor a crash of `web-api` causes a mobile request to fail.',
         checks: ['mobile-queries-isolated', 'phones-not-notice-release'],
-        told: ['Expected it to succeed'],
       },
       {
+        id: 'browsers-unchanged',
         text: '`web-api` alone still serves every browser request. Browsers receive a 5xx status while it is down.',
-        told: ["A browser's", 'A browser received'],
       },
     ],
     constraints: [
@@ -508,8 +520,8 @@ export default [
         checks: ['mobile-queries-isolated', 'responses-match-services', 'no-failed-requests'],
       },
       {
+        id: 'endpoints-unchanged',
         text: 'The gateway does not call `catalogue` or `reviews`, and the existing REST endpoints keep their responses, including the status and body of errors.',
-        told: ['The gateway called', 'the unchanged error'],
       },
     ],
     success:

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { queryMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 /** The allowance for rounding and for timers, in milliseconds. */
 export const toleranceMs = 5
 export const minGoodputPercent = 90
@@ -106,6 +108,7 @@ export function findLowGoodput(run: Run): Witness | undefined {
     curve: evidence.rate('Successful requests', served, { fromMs: 0, untilMs: period.untilMs })
       .curve,
     because: `Goodput was ${Math.floor(percent)}% of the catalog's capacity while its CPU was ${Math.round(busy)}% busy. Expected at least ${minGoodputPercent}%.`,
+    requirement: 'goodput',
   }
 }
 
@@ -249,7 +252,7 @@ export default [
       // A late query shows the harm of a missing timeout, so it is the better witness.
       let missingTimeout: Witness | undefined
       for (const { event, sentMs, payload } of listQueries(run)) {
-        const report = (because: string) => ({ event, because })
+        const report = (because: string, requirement?: string) => ({ event, because, requirement })
         const attempt = attempts.get(payload?.requestId)
         if (!attempt)
           return report('A query has an unknown `requestId`. Expected that of its request.')
@@ -257,12 +260,14 @@ export default [
         if (leftMs < -toleranceMs) {
           return report(
             `The shop sent a query ${formatMs(-leftMs)} after its deadline. Expected no query.`,
+            'no-late-query',
           )
         }
         const hasTimeout = typeof payload.timeoutMs === 'number'
         if (hasTimeout && payload.timeoutMs <= leftMs + toleranceMs) continue
         const witness = report(
           `A query carried ${describeTimeout(payload.timeoutMs)} in \`timeoutMs\`. Expected at most the remaining ${formatMs(leftMs)}.`,
+          'passes-remaining-time',
         )
         if (hasTimeout) return witness
         missingTimeout ??= witness

@@ -58,6 +58,7 @@ function findNeedlessWait(run: Run): Witness | undefined {
     return {
       event: queries[0]?.event ?? call.event,
       because: `A request waited for ${formatMs(idleMs)} while fewer than ${share} queries to the ${dependency} service were in flight. Expected at most ${toleranceMs} ms.`,
+      requirement: 'fair-connections',
     }
   }
   return undefined
@@ -66,12 +67,17 @@ function findNeedlessWait(run: Run): Witness | undefined {
 /** Finds a request that the shop gave up too early, or whose result it did not return. */
 function findAbandonedRequest(run: Run): Witness | undefined {
   for (const { call, deadlineMs, queries } of listAttempts(run)) {
-    const report = (because: string) => ({ event: Math.max(call.event, call.endEvent), because })
+    const report = (because: string, requirement?: string) => ({
+      event: Math.max(call.event, call.endEvent),
+      because,
+      requirement,
+    })
     if (queries.length === 0) {
       const earlyMs = deadlineMs - (call.endMs ?? run.endMs)
       if (call.outcome === 'pending' || earlyMs <= toleranceMs) continue
       return report(
         `A request ended ${formatMs(earlyMs)} before its deadline without a query that has its \`requestId\`. Expected it to wait for a connection.`,
+        'waits-until-deadline',
       )
     }
     // Every query counts, so that a retry cannot hide an earlier error or timeout.
@@ -80,6 +86,7 @@ function findAbandonedRequest(run: Run): Witness | undefined {
       if (outcome === 'timeout' || outcome === 'aborted') {
         return report(
           `The shop abandoned a query ${formatMs(deadlineMs - endMs)} before its deadline. Expected it to wait until the deadline.`,
+          'waits-until-deadline',
         )
       }
       const delayMs = (call.endMs ?? run.endMs) - endMs
@@ -88,11 +95,13 @@ function findAbandonedRequest(run: Run): Witness | undefined {
       if (call.outcome !== expected || delayMs > toleranceMs + 1) {
         return report(
           `A request had the outcome '${call.outcome}' ${formatMs(delayMs)} after its query ended. Expected '${expected}' within ${toleranceMs} ms.`,
+          'returns-query-result',
         )
       }
       if (error !== undefined && !call.error?.includes(error)) {
         return report(
           `A request failed with the message '${call.error}'. Expected the error of its query, '${error}'.`,
+          'returns-query-result',
         )
       }
     }
@@ -104,22 +113,25 @@ function findAbandonedRequest(run: Run): Witness | undefined {
 function findWrongTimeout(run: Run): Witness | undefined {
   for (const { deadlineMs, queries } of listAttempts(run)) {
     for (const { event, sentMs, endMs, payload } of queries) {
-      const report = (because: string) => ({ event, because })
+      const report = (because: string, requirement?: string) => ({ event, because, requirement })
       const leftMs = deadlineMs - sentMs
       if (leftMs < -toleranceMs) {
         return report(
           `The shop sent a query ${formatMs(-leftMs)} after its deadline. Expected no query.`,
+          'no-late-query',
         )
       }
       if (!(Math.abs(payload.timeoutMs - leftMs) <= toleranceMs)) {
         return report(
           `A query carried ${describeTimeout(payload.timeoutMs)} in \`timeoutMs\`. Expected the remaining ${formatMs(leftMs)}.`,
+          'passes-remaining-time',
         )
       }
       const lateMs = (endMs ?? run.endMs) - deadlineMs
       if (lateMs > toleranceMs) {
         return report(
           `A query held its connection for ${formatMs(lateMs)} after the deadline. Expected at most ${toleranceMs} ms.`,
+          'releases-connection',
         )
       }
     }
@@ -138,6 +150,7 @@ function findExcessRetries(run: Run): Witness | undefined {
   if (percent <= maxRetriedPercent) return undefined
   return {
     because: `The gateway retried ${Math.ceil(percent)}% of the product requests. Expected at most ${maxRetriedPercent}%.`,
+    requirement: 'few-retries',
   }
 }
 
@@ -158,12 +171,13 @@ function findWrongQueueLimit(run: Run): Witness | undefined {
       return {
         event: endEvent,
         because,
+        requirement: 'no-admitted-timeout',
         ...evidence.count('Unfinished requests ahead of it', earlier, {}),
       }
     }
     if (neededMs <= 0.75 * timeoutMs) {
       const because = `The shop rejected a request that had ${ahead} others ahead and needed about ${neededMs} ms. Expected it to wait, because the timeout is ${timeoutMs} ms.`
-      return { event: endEvent, because }
+      return { event: endEvent, because, requirement: 'admits-feasible' }
     }
   }
   return undefined
@@ -196,12 +210,12 @@ const connectionLimit = {
 }
 const responseRules = [
   {
+    id: 'waits-until-deadline',
     text: "The shop neither rejects a request nor abandons its query before the request's `timeoutMs` has elapsed.",
-    told: ['before its deadline'],
   },
   {
+    id: 'returns-query-result',
     text: "The shop returns the query's response or error within 5 ms. An error that arrives before the deadline keeps its message, and only the gateway retries.",
-    told: ['after its query ended', 'Expected the error'],
   },
   "Each query carries the request's `requestId` and `productId`.",
 ]
@@ -223,10 +237,10 @@ export default [
     title: 'Derive the queue limit from the timeout',
     task: 'This queue holds 100 requests, so most of them time out. Compute `queueLimit` so that it suits any `timeoutMs` and `connections`.',
     checklist: [
-      { text: 'No admitted request times out.', told: ['timed out behind'] },
+      { id: 'no-admitted-timeout', text: 'No admitted request times out.' },
       {
+        id: 'admits-feasible',
         text: 'A request that needs at most 75% of its timeout is admitted.',
-        told: ['Expected it to wait'],
       },
     ],
     hint: 'Count how many queries fit into the timeout. The requests that hold a connection are also ahead of a new request.',
@@ -255,8 +269,8 @@ export default [
     task: 'While the reviews service is slow, product requests time out although the catalog is healthy. Change the shop so that neither dependency can block the other.',
     checklist: [
       {
+        id: 'fair-connections',
         text: 'Each dependency can always use half of the connections. A request waits, for more than 5 ms in total, only while that many queries to its own dependency are in flight.',
-        told: ['A request waited'],
       },
       connectionLimit,
     ],
@@ -294,21 +308,21 @@ export default [
     title: 'Stop work for requests that have timed out',
     task: "The reviews service runs queries long after the gateway has stopped waiting for them. Make the shop enforce and pass on each request's deadline, which is its `timeoutMs` after it arrives at the shop.",
     checklist: [
-      { text: 'The shop sends no query after the deadline.', told: ['Expected no query'] },
+      { id: 'no-late-query', text: 'The shop sends no query after the deadline.' },
       {
+        id: 'passes-remaining-time',
         text: 'The payload of each query has `timeoutMs`, which is the time that remains when the query is sent.',
-        told: ['A query carried'],
       },
       {
+        id: 'releases-connection',
         text: 'A call that has no response by the deadline ends then and releases its connection.',
-        told: ['held its connection'],
       },
     ],
     constraints: [
       ...responseRules,
       {
+        id: 'fair-connections',
         text: 'Each dependency can still use half of the connections at any time.',
-        told: ['A request waited'],
       },
       connectionLimit,
       'Each requirement has a tolerance of 5 ms.',
@@ -342,13 +356,13 @@ export default [
     task: 'This shop has bulkheads and deadlines, but almost every product request times out under sustained overload. Keep goodput high, even if the catalog becomes up to three times slower.',
     checklist: [
       {
+        id: 'goodput',
         text: 'From 800 ms after an overload starts until it ends, the catalog spends at least 90% of its time on queries whose results reach a user.',
         checks: ['goodput-at-any-speed', 'goodput'],
-        told: ['Goodput was'],
       },
       {
+        id: 'few-retries',
         text: 'During an overload, the gateway retries at most 5% of the product requests. It retries every failure except an `OverloadedError` from `lib/errors.ts`.',
-        told: ['The gateway retried'],
       },
       {
         text: 'No request of the batch job fails. It has eight requests in progress at a time.',

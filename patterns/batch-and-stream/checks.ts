@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 type Source = 'stream' | 'batch'
 interface Tally {
   a: number
@@ -88,24 +90,30 @@ export function findWrongTotals(run: Run, source: Source): Witness[] {
     if (isEqual(shown, expected)) return []
     const firstMissing = votes.filter((vote) => roundOf(vote) === round)[totalOf(shown)]
     const because = `the final ${source} result for round ${round} is ${formatTally(shown)}; expected ${formatTally(expected)}`
-    return [{ event: firstMissing?.event, because }]
+    return [{ event: firstMissing?.event, because, subject: `round ${round}` }]
   })
 }
 
+const subtract = (left: readonly MessageView[], right: readonly MessageView[]): MessageView[] =>
+  left.filter(({ payload }) =>
+    right.every((other) => serialize(other.payload) !== serialize(payload)),
+  )
+
+/** Lists the messages in the side output that are not votes for a closed round. */
+export const listWronglyDiverted = (run: Run): MessageView[] =>
+  subtract(run.published('late-votes'), listTooLate(run))
+
 export function findWrongSideOutput(run: Run): Witness[] {
-  const [expected, actual] = [listTooLate(run), run.published('late-votes')]
-  const subtract = (left: readonly MessageView[], right: readonly MessageView[]): MessageView[] =>
-    left.filter(({ payload }) =>
-      right.every((other) => serialize(other.payload) !== serialize(payload)),
-    )
   return [
-    ...subtract(expected, actual).map(({ event, payload }) => ({
+    ...subtract(listTooLate(run), run.published('late-votes')).map(({ event, payload }) => ({
       event,
       because: `${payload.id} arrived after its round closed but is missing from late-votes or was changed`,
+      subject: payload.id,
     })),
-    ...subtract(actual, expected).map(({ event, payload }) => ({
+    ...listWronglyDiverted(run).map(({ event, payload }) => ({
       event,
       because: `late-votes contains ${payload?.id}, which is not a vote for a closed round`,
+      subject: payload?.id,
     })),
   ]
 }
@@ -138,7 +146,7 @@ export function findWrongReads(run: Run): Witness[] {
     )
     if (invented !== undefined) {
       const because = `the board shows ${formatTally(invented)} for round ${invented.round}, which was never announced`
-      return [{ event: read.endEvent, because }]
+      return [{ event: read.endEvent, because, subject: `round ${invented.round}` }]
     }
     const missed = announcements.find(
       ({ outcome, endEvent, payload }) =>
@@ -149,7 +157,7 @@ export function findWrongReads(run: Run): Witness[] {
     if (missed === undefined) return []
     const shown = formatTally(findShown(read, missed.source, missed.round))
     const because = `the board shows ${shown} as the ${missed.source} result for round ${missed.round} after it acknowledged ${formatTally(missed)}`
-    return [{ event: read.endEvent, because }]
+    return [{ event: read.endEvent, because, subject: `round ${missed.round}` }]
   })
 }
 
@@ -226,7 +234,7 @@ export default [
             .some(({ event, payload }) => event < endEvent && payload.id === id)
           if (isLogged && result?.accepted === id) return []
           const because = `expected ${id} to be in the log and then named in the response`
-          return [{ event: endEvent, because }]
+          return [{ event: endEvent, because, subject: id }]
         }),
     { id: 'accepted-votes-logged', role: 'invariant' },
   ),
@@ -241,7 +249,7 @@ export default [
         const [stream, batch] = [findFinal(run, 'stream', round), findFinal(run, 'batch', round)]
         if (isEqual(stream, batch)) return []
         const because = `in round ${round}, the stream result is ${formatTally(stream)}, and the batch result is ${formatTally(batch)}`
-        return [{ because }]
+        return [{ because, subject: `round ${round}` }]
       }),
     { id: 'without-late-votes-batch', role: 'demonstration', scenarios: ['nobody-late'] },
   ),

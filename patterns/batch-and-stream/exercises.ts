@@ -16,6 +16,7 @@ import {
   findWrongTotals,
   hasNoFaults,
   listAnnouncements,
+  listWronglyDiverted,
   measureLatencyMs,
 } from './checks.ts'
 
@@ -28,12 +29,15 @@ function findExcessAnnouncements(run: Run): Witness[] {
   const isLimited = run.scenario === 'very-late' && run.knobs.batchMs >= 2_000 && hasNoFaults(run)
   if (!isLimited || count <= maxAnnouncements) return []
   return [
-    { because: `the job called announce ${count} times; expected at most ${maxAnnouncements}` },
+    {
+      because: `the job called announce ${count} times; expected at most ${maxAnnouncements}`,
+      requirement: 'few-announcements',
+    },
   ]
 }
 
 function findWrongClosings(run: Run): Witness[] {
-  const isEarly = findWrongSideOutput(run).some(({ because }) => because?.includes('is not a vote'))
+  const isEarly = listWronglyDiverted(run).length > 0
   const cause = isEarly ? 'closed too early' : 'did not close when the allowed lateness ended'
   return findWrongTotals(run, 'stream').map((error) => ({
     ...error,
@@ -49,11 +53,11 @@ function findWrongWarnings(run: Run): Witness[] {
     const delayMs = Math.ceil((warnings[0]?.atMs ?? sentMs) - sentMs)
     if (isInvalid && delayMs > 250) {
       const because = `the jury was warned of ${id} after ${delayMs} ms; expected at most 250 ms`
-      return { event: warnings[0]?.event, because }
+      return { event: warnings[0]?.event, because, requirement: 'jury-warned', subject: id }
     }
     if (warnings.length === Number(isInvalid)) return []
     const because = `the jury received ${warnings.length || 'no'} warnings of ${id}; expected ${isInvalid ? 'one' : 'no'} warning`
-    return { event, because }
+    return { event, because, requirement: 'jury-warned', subject: id }
   })
 }
 
@@ -62,15 +66,20 @@ function findWrongTurnout(run: Run): Witness[] {
   const reports = run.published('turnout')
   const last = reports.at(-1)
   if (last === undefined)
-    return [{ because: `the sponsor received no turnout report; expected a total of ${expected}` }]
+    return [
+      {
+        because: `the sponsor received no turnout report; expected a total of ${expected}`,
+        requirement: 'turnout-reported',
+      },
+    ]
   if (last.payload?.votes !== expected) {
     const because = `the last turnout report, from the ${last.from} service, has a total of ${last.payload?.votes}; expected all ${expected} votes`
-    return [{ event: last.event, because }]
+    return [{ event: last.event, because, requirement: 'turnout-reported' }]
   }
   return reports.slice(1).flatMap(({ event, atMs }, i) => {
     const gapMs = Math.floor(atMs - reports[i]!.atMs)
     const because = `two turnout reports were ${gapMs} ms apart; expected at least 1 s`
-    return gapMs < 1_000 ? { event, because } : []
+    return gapMs < 1_000 ? { event, because, requirement: 'turnout-reported' } : []
   })
 }
 
@@ -90,12 +99,12 @@ export default [
     task: 'Nothing runs `reportTurnout` or `warnJury` yet. Add each function’s name to the list that suits it.',
     checklist: [
       {
+        id: 'jury-warned',
         text: 'The jury receives one warning within 250 ms of an invalid vote.',
-        told: ['the jury'],
       },
       {
+        id: 'turnout-reported',
         text: 'The sponsor receives at most one report per second, and the last one counts every vote.',
-        told: ['turnout report'],
       },
     ],
     hint: 'For each task, ask how long its result can wait and whether it needs one vote or all of them. Write a name without quotes or parentheses, as in `[someTask]`.',
@@ -274,8 +283,8 @@ export default [
         text: 'The batch result includes every vote exactly once, however late it arrives, even after a crash or an outage.',
       },
       {
+        id: 'few-announcements',
         text: `In the scenario with the train and the ferry, the job calls \`announce\` at most ${maxAnnouncements} times if there is no fault and \`batchMs\` is at least 2,000.`,
-        told: ['the job called announce'],
       },
       {
         text: 'Without a fault, each vote reaches the board within `batchMs` plus 250 ms.',

@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const listFailed = (run: Run) => run.requests().filter(({ outcome }) => outcome !== 'ok')
 export const listForwarded = (run: Run) =>
   [...run.calls('shop', 'pay'), ...run.calls('shop', 'receipt')]
@@ -125,6 +127,7 @@ function listInterrupted(run: Run): Witness[] {
     .map(({ endEvent, to, payload }) => ({
       event: endEvent,
       because: `${to} stopped while ${payload.id} was in flight. Expected the request to finish first.`,
+      subject: [payload.id, to],
     }))
 }
 
@@ -134,6 +137,7 @@ export const listUnreadable = (run: Run): Witness[] =>
     .map(({ endEvent, payload, error }) => ({
       event: endEvent,
       because: `A request for ${payload.id} failed with "${error}". Expected data that both versions can use.`,
+      subject: payload.id,
     }))
 
 function findWrongReceipt(run: Run): Witness | undefined {
@@ -203,6 +207,7 @@ export default [
         .map(({ event, payload }) => ({
           event: failed.find((request) => request.payload.id === payload.id)?.endEvent ?? event,
           because: `The bank charged ${payload.id}, but the order is still pending. Expected a paid order.`,
+          subject: payload.id,
         }))
     },
     { id: 'whoever-paid-gets-bought', role: 'performance', when: (run) => !hasFaults(run) },
@@ -218,6 +223,7 @@ export default [
         return {
           event: orphan.event,
           because: `The bank charged ${orphan.payload.id}, which has no row. Expected an order.`,
+          subject: orphan.payload.id,
         }
       const charged = new Set(
         charges.filter(({ outcome }) => outcome === 'ok').map(({ payload }) => payload.id),
@@ -231,6 +237,7 @@ export default [
         lost && {
           event: lost.endEvent,
           because: `The shop confirmed ${lost.payload.id} without completing it. Expected a charge and a paid order.`,
+          subject: lost.payload.id,
         }
       )
     },
@@ -251,7 +258,11 @@ export default [
         }
         if (!result) continue
         if ((chargeIds.get(payload.id) ?? result.chargeId) !== result.chargeId) {
-          return { event, because: `The bank charged ${payload.id} twice. Expected one charge.` }
+          return {
+            event,
+            because: `The bank charged ${payload.id} twice. Expected one charge.`,
+            subject: payload.id,
+          }
         }
         chargeIds.set(payload.id, result.chargeId)
       }
@@ -268,6 +279,7 @@ export default [
         .map((call) => ({
           event: call.endEvent,
           because: `The shop confirmed $${call.result?.amount} for ${call.payload.id}. Expected $${getPrice(call)}.`,
+          subject: call.payload.id,
         })),
     { id: 'correct-price', role: 'invariant' },
   ),
@@ -321,10 +333,12 @@ export default [
         return {
           because:
             'Traffic never returned to blue after a failure. Expected a rollback within 300 ms.',
+          subject: 'blue',
         }
       return {
         event: rollback.event,
         because: `Traffic returned to blue ${Math.round(delayMs)} ms after the first failure. Expected at most 300 ms.`,
+        subject: 'blue',
       }
     },
     {
@@ -380,6 +394,7 @@ export default [
         event: rollback.event,
         because:
           'Traffic returned to blue, whose instances had all crashed. Expected a running instance.',
+        subject: 'blue',
       }
     },
     {

@@ -38,6 +38,7 @@ function findLateStop(run: Run): Witness | undefined {
   return {
     event: late.event,
     because: `${late.instance} stopped at ${Math.round(late.atMs)} ms. Expected it to stop by ${Math.round(limitMs)} ms.`,
+    subject: late.instance,
   }
 }
 
@@ -64,6 +65,7 @@ function findExcessivePolling(run: Run): Witness | undefined {
   if (peak <= 25) return undefined
   return {
     because: `The deployer sent ${peak} calls to one target within a second. Expected at most 25.`,
+    requirement: 'call-rate',
   }
 }
 
@@ -117,6 +119,7 @@ function findUntestedInstance(run: Run): Witness | undefined {
       return {
         event: cutover.event,
         because: `${peer} went live without handling a payment ${voucher ? 'with' : 'without'} a voucher. Expected a test of both kinds of payment.`,
+        requirement: 'test-payments',
       }
     }
   }
@@ -135,7 +138,10 @@ function findSmokeTestError(run: Run): Witness | undefined {
   const readyMs = run.calls('shop', 'health')[0]?.endMs ?? 0
   const durationMs = (run.calls('router', 'setRoute')[0]?.sentMs ?? run.endMs) - readyMs
   if (durationMs <= 1_050) return findUntestedInstance(run)
-  return { because: `The smoke test took ${Math.round(durationMs)} ms. Expected at most 1 s.` }
+  return {
+    because: `The smoke test took ${Math.round(durationMs)} ms. Expected at most 1 s.`,
+    requirement: 'quick-smoke-test',
+  }
 }
 
 function findUnknownStatus(run: Run): Witness | undefined {
@@ -145,6 +151,7 @@ function findUnknownStatus(run: Run): Witness | undefined {
   return (
     row && {
       because: `${row.id} has the status \`${row.status}\`. Expected a status that v1 can read.`,
+      subject: row.id,
     }
   )
 }
@@ -157,6 +164,8 @@ function findFailedReceipt(run: Run): Witness | undefined {
     failed && {
       event: failed.endEvent,
       because: `${failed.to} failed to read ${failed.payload.id}: "${failed.error}". Expected a receipt, or \`null\` for an unknown order.`,
+      requirement: 'unknown-order',
+      subject: failed.payload.id,
     }
   )
 }
@@ -171,6 +180,7 @@ function findChangedResponse(run: Run): Witness | undefined {
     changed && {
       event: changed.endEvent,
       because: `${changed.to} responded to a payment with \`${JSON.stringify(changed.result)}\`. Expected only the amount.`,
+      requirement: 'interface-unchanged',
     }
   )
 }
@@ -204,12 +214,18 @@ function findStopBeforeRollback(run: Run): Witness | undefined {
   if (rollback === undefined) {
     const because =
       'The router never switched back from green. Expected it to send payments to blue.'
-    return { event: drain?.event ?? run.requests().at(-1)!.event, because }
+    return {
+      event: drain?.event ?? run.requests().at(-1)!.event,
+      because,
+      subject: ['blue', 'green'],
+    }
   }
   if (drain === undefined || drain.event > rollback.event) return undefined
   return {
     event: drain.event,
     because: `The deployer began to stop ${drain.peer} while the router still sent payments to green. Expected the route to change first.`,
+    requirement: 'green-stops-last',
+    subject: ['green', drain.peer],
   }
 }
 
@@ -222,7 +238,7 @@ export default [
     task: 'The deployer detects the defect in v2 and removes green, but then every payment fails. Finish `deploy`.',
     checklist: [
       { text: 'Traffic returns to blue.' },
-      { text: 'Green stops only after that.', told: ['while the router still'] },
+      { id: 'green-stops-last', text: 'Green stops only after that.' },
     ],
     hint: 'Consider where the router sends payments while green is being removed.',
     success: 'The rollback is one change to the route, because blue is still running.',
@@ -260,8 +276,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'call-rate',
         text: 'The deployer sends at most 25 calls per second to each instance, including the router.',
-        told: ['calls to one target'],
       },
     ],
     success: 'This is connection draining with a time limit.',
@@ -335,8 +351,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'call-rate',
         text: 'The deployer sends at most 25 calls per second to each instance, including the router.',
-        told: ['calls to one target'],
       },
     ],
     success:
@@ -410,10 +426,10 @@ export default [
         text: 'A payment is confirmed only after it is stored as paid.',
         checks: ['payments-are-stored'],
       },
-      { text: 'The receipt of an unknown order is `null`.', told: ['for an unknown order'] },
+      { id: 'unknown-order', text: 'The receipt of an unknown order is `null`.' },
       {
+        id: 'interface-unchanged',
         text: 'The imports, the call to `chargeOrder`, and the shapes of the responses stay the same.',
-        told: ['only the amount'],
       },
     ],
     success:
@@ -454,13 +470,13 @@ export default [
     task: 'The smoke test passes, although v2 fails every payment with a voucher. Change it so that such a release never reaches a customer. A voucher reduces the price by $5.',
     checklist: [
       {
+        id: 'test-payments',
         text: 'Each green instance handles one test payment with a voucher and one without.',
-        told: ['without handling a payment'],
       },
       {
         text: 'Green does not go live if any one of its instances fails, hangs, or charges the wrong amount for either payment.',
       },
-      { text: 'The test ends within 1 s.', told: ['The smoke test took'] },
+      { id: 'quick-smoke-test', text: 'The test ends within 1 s.' },
     ],
     constraints: [
       { text: 'The test charges no real money.', checks: ['nobody-pays-twice'] },

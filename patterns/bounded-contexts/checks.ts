@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 /** The entities. Each backend service is named after one of them. */
 export const entities = [
   'product',
@@ -169,12 +171,16 @@ export function findWrongResponses(
     // An order must show prices that were current during its checkout.
     const fromMs = checkouts[0]?.sentMs ?? getOldestMs(request)
     const untilMs = Math.min(request.endMs!, confirmedMs)
-    let priceProblem: string | undefined
+    let priceProblem: Witness | undefined
     const expectPrice = (productId: string, received?: PricedItem): number => {
       const valid = listValidPrices(run, productId, fromMs, untilMs)
       if (received && valid.includes(received.priceCents)) return received.priceCents
       if (received?.productId === productId)
-        priceProblem ??= `\`${method}\` returned a price of ${received.priceCents} cents for ${productId}. Expected ${valid.join(' or ')} cents${placed ? ', the price at checkout' : ''}.`
+        priceProblem ??= {
+          subject: productId,
+          highlights: [received.priceCents, ...valid],
+          because: `\`${method}\` returned a price of ${received.priceCents} cents for ${productId}. Expected ${valid.join(' or ')} cents${placed ? ', the price at checkout' : ''}.`,
+        }
       return valid[0]!
     }
     const expectQuote = (cartId: string) => {
@@ -220,7 +226,7 @@ export function findWrongResponses(
     const expected = format(expectations[method]!())
     if (format(result) === expected) return []
     const because = `\`${method}\` returned ${format(result)}. Expected ${expected}.`
-    return [{ event, because: priceProblem ?? because }]
+    return [{ event, because, ...priceProblem }]
   })
 }
 
@@ -232,7 +238,13 @@ function findChangedOrders(run: Run): Witness[] {
     const first = responses.find((other) => other.payload.orderId === payload.orderId)!
     if (first.result.totalCents === result.totalCents) return []
     const because = `\`${method}\` returned a total of ${result.totalCents} cents. Expected ${first.result.totalCents} cents, which \`${first.method}\` returned for the same order.`
-    return [{ event: endEvent, because }]
+    return [
+      {
+        event: endEvent,
+        because,
+        highlights: [result.totalCents, first.result.totalCents, first.method, method],
+      },
+    ]
   })
 }
 

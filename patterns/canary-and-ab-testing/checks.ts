@@ -1,6 +1,8 @@
 import { always, type CallView, compare, eventually, evidence, type Run, sometimes } from 'orrery'
 import { countCustomers } from './lab.ts'
 
+export const explicitSubjects = true
+
 const releases = ['canary', 'crash', 'good']
 
 const listNewInstances = (run: Run) => new Set(run.events('launch').map(({ peer }) => peer))
@@ -128,6 +130,7 @@ export default [
         moved && {
           event: moved.event,
           because: `${moved.payload.customer} moved from v2 back to v1 while v2 was in service. Expected the customer to stay on v2.`,
+          subject: moved.payload.customer,
         }
       )
     },
@@ -176,6 +179,7 @@ export default [
         return {
           event,
           because: `The controller stopped ${peer} while the routes still listed it. Expected the routes to change first.`,
+          subject: peer,
         }
       }
       const late = run
@@ -229,6 +233,7 @@ export default [
         if ((result.winner === 'B' ? z : -z) >= 1.959) continue
         return {
           because: `Test ${test + 1} reported ${result.winner} as the winner at z = ${z.toFixed(2)}. Expected at least 1.96 in favor of the winner.`,
+          subject: `test ${test + 1}`,
         }
       }
       return undefined

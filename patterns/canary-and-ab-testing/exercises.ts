@@ -32,7 +32,11 @@ function findUnroutedRequest(run: Run): Witness | undefined {
   )
   const lost = run.requests().find((call) => call.service === 'router' && !routed.has(call.request))
   return (
-    lost && { event: lost.event, because: 'A request reached no shop. Expected it to be routed.' }
+    lost && {
+      event: lost.event,
+      because: 'A request reached no shop. Expected it to be routed.',
+      requirement: 'never-throws',
+    }
   )
 }
 
@@ -63,6 +67,7 @@ function findSkewedSplit(run: Run): Witness | undefined {
       if (Math.abs(same - expected) <= 13) continue
       return {
         because: `Two experiments put ${Math.round(same)}% of the visitors in the same group. Expected about ${Math.round(expected)}%, as with independent assignments.`,
+        requirement: 'independent-keys',
       }
     }
   }
@@ -93,7 +98,10 @@ function findShortStep(run: Run): Witness | undefined {
   const next = calls.filter(({ event }) => event > second.event && event < (promotion?.event ?? 0))
   const count = Math.min(first, promotion ? next.length : first)
   if (count >= 40) return undefined
-  return { because: `The canary passed a step after ${count} purchases. Expected at least 40.` }
+  return {
+    because: `The canary passed a step after ${count} purchases. Expected at least 40.`,
+    requirement: 'step-size',
+  }
 }
 
 function findWrongVerdict(run: Run): Witness | undefined {
@@ -104,6 +112,7 @@ function findWrongVerdict(run: Run): Witness | undefined {
   if (bug <= baseErrors && !isPromoted(run)) {
     return {
       because: 'A release with the same error rate as v1 was not promoted. Expected a promotion.',
+      requirement: 'healthy-release-promoted',
     }
   }
   return bug >= baseErrors + 15 ? findOtherFleet(run, 'v1') : undefined
@@ -130,7 +139,7 @@ function findIgnoredCrash(run: Run): Witness | undefined {
   const remaining = findOtherFleet(run, 'v1')
   if (remaining) {
     const cause = `${first.instance} (v2) crashed at ${Math.round(first.atMs)} ms, but the controller did not complete a rollback.`
-    return { event: first.event, because: `${cause} ${remaining.because}` }
+    return { event: first.event, because: `${cause} ${remaining.because}`, subject: first.instance }
   }
   const lastMs = Math.max(
     ...drains.map(({ atMs }) => atMs),
@@ -140,6 +149,7 @@ function findIgnoredCrash(run: Run): Witness | undefined {
   return {
     event: first.event,
     because: `The rollback ended ${Math.round(lastMs - first.atMs)} ms after ${first.instance} crashed. Expected at most 1,000 ms.`,
+    subject: first.instance,
   }
 }
 
@@ -147,7 +157,10 @@ function findBusyPolling(run: Run): Witness | undefined {
   const calls = [...run.calls('router'), ...run.calls('shop')]
   const count = calls.filter(({ from }) => from === 'controller').length
   if (count <= 1_000) return undefined
-  return { because: `The controller made ${count} calls. Expected at most 1,000.` }
+  return {
+    because: `The controller made ${count} calls. Expected at most 1,000.`,
+    requirement: 'few-calls',
+  }
 }
 
 function findMissingOutcome(run: Run): Witness | undefined {
@@ -156,6 +169,7 @@ function findMissingOutcome(run: Run): Witness | undefined {
   if (hasCrashed || typeof call?.result?.promoted === 'boolean') return undefined
   return {
     because: 'The release request returned no outcome. Expected `promoted` to be true or false.',
+    requirement: 'reports-outcome',
   }
 }
 
@@ -167,18 +181,26 @@ function findWrongResult(run: Run): Witness | undefined {
   if (report.length === 0) return { because: 'The analyst returned no report. Expected results.' }
   for (const [test, result] of report.entries()) {
     if (!result.winner || result.visitors > planned) {
-      return { because: `Test ${test + 1} had no result after ${planned} visitors. Expected one.` }
+      return {
+        because: `Test ${test + 1} had no result after ${planned} visitors. Expected one.`,
+        requirement: 'result-at-planned-size',
+        subject: `test ${test + 1}`,
+      }
     }
     if (hasWinner(result)) continue
     if (result.visitors < planned) {
       return {
         because: `Test ${test + 1} ended without a winner after ${result.visitors} visitors. Expected all ${planned} planned visitors.`,
+        requirement: 'result-at-planned-size',
+        subject: `test ${test + 1}`,
       }
     }
     const z = computeZ(visits, test, planned)
     if (Math.abs(z) > 2.7) {
       return {
         because: `Test ${test + 1} has no winner at z = ${z.toFixed(2)}. Expected a winner.`,
+        requirement: 'clear-leader-wins',
+        subject: `test ${test + 1}`,
       }
     }
   }
@@ -240,11 +262,11 @@ export default [
         checks: ['sticky-assignment', 'stable-design'],
       },
       {
+        id: 'independent-keys',
         text: 'Different keys select users independently of each other.',
-        told: ['in the same group'],
       },
     ],
-    constraints: [{ text: 'The function never throws.', told: ['reached no shop'] }],
+    constraints: [{ id: 'never-throws', text: 'The function never throws.' }],
     success:
       'Each release and each experiment now has its own stable group, and no router stores anything.',
     question: 'Why should two experiments not use the same split?',
@@ -292,12 +314,12 @@ export default [
         checks: ['valid-results', 'two-equal-versions-seldom'],
       },
       {
+        id: 'result-at-planned-size',
         text: "Every test has a result after `planned` visitors, and it returns `'none'` only at that size.",
-        told: ['had no result', 'ended without a winner'],
       },
       {
+        id: 'clear-leader-wins',
         text: 'A group that leads by more than 2.7 standard errors at the planned size wins.',
-        told: ['has no winner at'],
       },
     ],
     constraints: [
@@ -353,17 +375,17 @@ export default [
     ],
     constraints: [
       {
+        id: 'step-size',
         text: 'A release still has two steps, each of which adds one canary instance and needs at least 40 purchases.',
-        told: ['passed a step after'],
       },
-      { text: 'A healthy release is still promoted.', told: ['was not promoted'] },
+      { id: 'healthy-release-promoted', text: 'A healthy release is still promoted.' },
       { text: 'A high error rate still causes a rollback.', checks: ['broken-version-taken-back'] },
       {
+        id: 'reports-outcome',
         text: 'The response `{ promoted }` reports the outcome, also for a repeated request.',
-        told: ['returned no outcome'],
       },
       { text: 'A restarted router still receives its routes.', checks: ['failed-requests'] },
-      { text: 'The controller makes at most 1,000 calls in a run.', told: ['The controller made'] },
+      { id: 'few-calls', text: 'The controller makes at most 1,000 calls in a run.' },
     ],
     success:
       'The controller now checks its instances directly, and it completes a rollback even after its own crash.',
@@ -468,8 +490,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'step-size',
         text: 'A canary passes a step only after at least 40 purchases.',
-        told: ['passed a step after'],
       },
     ],
     success:

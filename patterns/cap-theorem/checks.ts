@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { checkHistory, isOk, listOrders, listRequests, readIds, readSoldOrders } from './lab.ts'
 
+export const explicitSubjects = true
+
 const nodes = ['shop#1', 'shop#2']
 const hasBuyers = (run: Run) => listRequests(run, 'buy').length > 0
 const hasVisitors = (run: Run) => listRequests(run, 'like').length > 0
@@ -123,7 +125,7 @@ export function findStaleStockReads(run: Run): Witness[] {
     const because =
       `A stock read on ${read.to} returned ${formatResult(read)} after ${sold} confirmed sales; ` +
       `expected at most ${limit} lamps left.${explainResponse(run, read)}`
-    return { event: read.endEvent, because }
+    return { event: read.endEvent, because, subject: read.to }
   })
 }
 
@@ -138,6 +140,7 @@ function findIncorrectSalesRows(run: Run): Witness[] {
         because:
           `${id} returned ${formatResult(response)}, but it is ` +
           `${stored.has(id) ? 'in' : 'not in'} \`sales\`; expected {"sold":${stored.has(id)}}.`,
+        subject: id,
       })),
   )
   const unknown = [...stored]
@@ -162,7 +165,7 @@ export function findStaleCounts(
     )
     if (!isOk(read) || read.result?.count >= min) return []
     const because = `${read.to} returned ${formatResult(read)}; expected at least ${min} likes.`
-    return { event: read.endEvent, because }
+    return { event: read.endEvent, because, subject: read.to }
   })
 }
 
@@ -172,7 +175,7 @@ function findInvalidCounts(run: Run): Witness[] {
     const max = countDistinctLikes(likes.filter(({ event }) => event < read.endEvent))
     if (!isOk(read) || read.result?.count <= max) return []
     const because = `${read.to} returned ${formatResult(read)}; expected at most ${max} likes.`
-    return { event: read.endEvent, because }
+    return { event: read.endEvent, because, subject: read.to }
   })
   return [...inflated, ...findStaleCounts(run, (read, like) => read.to === like.to)]
 }
@@ -204,6 +207,7 @@ function findMissingRows(run: Run): Witness[] {
       .filter(({ rows }) => rows.size < expected.size)
       .map(({ node, rows }) => ({
         because: `\`${table}\` on ${node} has ${rows.size} of the ${expected.size} expected rows.`,
+        subject: node,
       }))
   })
 }
@@ -217,7 +221,7 @@ function findSlowRequests(run: Run): Witness[] {
     const because =
       `A \`${request.method}\` request to ${request.to} waited ${Math.ceil(waitedMs)} ms; ` +
       `expected at most ${limitMs} ms.`
-    return { event: getEvent(request), because }
+    return { event: getEvent(request), because, subject: request.to }
   })
 }
 

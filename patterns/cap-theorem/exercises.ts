@@ -111,7 +111,7 @@ function findFailuresWithinShare(run: Run): Witness[] {
     const because =
       `A purchase on ${buy.to} failed after at most ${used} of the ${share} lamps in its share ` +
       'were sold; expected {"sold":true}.'
-    return { event: getEvent(buy), because }
+    return { event: getEvent(buy), because, subject: buy.to }
   })
 }
 
@@ -133,7 +133,7 @@ function findEarlyForwards(run: Run): Witness[] {
       const because =
         `A purchase on ${node} used the other share when that node had sold at most ${used} ` +
         `lamps; expected it to sell at least ${share} lamps first.`
-      return { event: getEvent(order.response ?? order.request), because }
+      return { event: getEvent(order.response ?? order.request), because, subject: node }
     })
   })
 }
@@ -148,7 +148,12 @@ function findIncorrectStaleFlags(run: Run): Witness[] {
       ? '`stale: false`, because the other node could respond in time'
       : '`stale` to be true or false'
     const because = `${read.to} returned ${formatResult(read)}; expected ${expected}.`
-    return { event: read.endEvent, because }
+    return {
+      event: read.endEvent,
+      because,
+      requirement: 'stale-only-if-unreachable',
+      subject: read.to,
+    }
   })
   return [...mislabeled, ...findStaleCounts(run, ({ result }) => result?.stale === false)]
 }
@@ -167,7 +172,12 @@ function findCountsBelowReplica(run: Run): Witness[] {
     const because =
       `${read.to} returned ${formatResult(read)}; expected at least the ${stored.size} likes ` +
       'in its local replica.'
-    return { event: read.endEvent, because }
+    return {
+      event: read.endEvent,
+      because,
+      requirement: 'stale-only-if-unreachable',
+      subject: read.to,
+    }
   })
 }
 
@@ -342,8 +352,8 @@ export default [
         text: 'If `stale` is false, `count` includes every like that either node confirmed before the request, even if messages are delayed or arrive out of order.',
       },
       {
+        id: 'stale-only-if-unreachable',
         text: '`stale` is true only if the other node does not respond successfully within `patienceMs`. The count then includes every like in the local replica.',
-        told: ['expected `stale', 'in its local replica'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { servers } from './lab.ts'
 
+export const explicitSubjects = true
+
 export const formatMs = (ms: number) => `${Math.round(ms)} ms`
 export const listPageRequests = (run: Run) => run.calls('balancer', 'get')
 export const isGood = ({ outcome, latencyMs = 0 }: CallView) =>
@@ -162,6 +164,8 @@ function findAvoidableFailure(run: Run): Witness | undefined {
       because:
         `A request failed after trying ${tried.join(' and ') || 'no server'}. Expected an ` +
         'attempt on every server.',
+      requirement: 'tries-each-server-once',
+      subject: tried,
     }
   }
   return undefined

@@ -35,6 +35,7 @@ function findUnservedRequest(run: Run): Witness | undefined {
       because:
         `A request ${observed} (unavailable: ${unavailable.join(', ') || 'none'}). Expected ` +
         'a page within 1 s.',
+      subject: unavailable,
     }
   }
   return undefined
@@ -46,7 +47,7 @@ function findExtraAttempts(run: Run): Witness | undefined {
     const attempts = getAttempts(request)
     if (new Set(attempts.map(({ to }) => to)).size < attempts.length) {
       const because = 'A request called the same server twice. Expected one call per server.'
-      return { event: request.event, because }
+      return { event: request.event, because, requirement: 'tries-each-server-once' }
     }
     const extra = attempts.slice(1).find(({ sentMs }, index) => {
       const previous = attempts[index]!
@@ -57,7 +58,7 @@ function findExtraAttempts(run: Run): Witness | undefined {
       const because =
         'A request called another server although its previous call had neither failed nor ' +
         'waited 100 ms. Expected no extra call.'
-      return { event: extra.event, because }
+      return { event: extra.event, because, requirement: 'no-early-extra-call' }
     }
   }
   return undefined
@@ -84,6 +85,8 @@ function findUnevenLoad(run: Run): Witness | undefined {
         because:
           `${idle} served ${countServed(idle)} of the ${sampleSize} requests after ` +
           `${formatMs(fromMs)}. Expected at least 10%.`,
+        requirement: 'all-servers-used',
+        subject: idle,
       }
 }
 
@@ -137,19 +140,19 @@ const servedInTime = {
 }
 
 const everyServerOnce = {
+  id: 'tries-each-server-once',
   text: 'A request fails only after it has tried every server, and it calls each server at most once.',
-  told: ['the same server twice', 'an attempt on every server'],
 }
 
 const evenLoad = {
+  id: 'all-servers-used',
   text: `Once all servers have been available for 1 s, each serves at least 10% of the next ${sampleSize} requests.`,
-  told: ['Expected at least 10%'],
 }
 
 const routingConstraints = [
   {
+    id: 'no-early-extra-call',
     text: 'A request calls another server only if its previous call has failed or has waited for at least 100 ms.',
-    told: ['Expected no extra call'],
   },
   'An available server needs up to 50 ms per page.',
 ]
@@ -176,6 +179,8 @@ function findWastedCalls(run: Run): Witness | undefined {
       because:
         `${calls[0]!.to} received ${calls.length} calls during one pause. Expected at most ` +
         `${maxCallsPerPause}.`,
+      requirement: 'avoids-paused-server',
+      subject: calls[0]!.to,
     }
   )
 }
@@ -199,7 +204,7 @@ function findExcessivePolling(run: Run): Witness | undefined {
   const polls = run.calls('balancer', 'health')
   const poll = polls.slice(50).find(({ sentMs }, index) => sentMs - polls[index]!.sentMs < 990)
   const because = 'The controller called `health` 51 times within 1 s. Expected at most 50 calls.'
-  return poll && { event: poll.event, because }
+  return poll && { event: poll.event, because, requirement: 'health-call-rate' }
 }
 
 function findWrongResult(run: Run): Witness | undefined {
@@ -219,6 +224,7 @@ function findWrongResult(run: Run): Witness | undefined {
       because:
         `\`monitor\` returned '${result}' after ${formatMs(lastedMs)} of ` +
         `${formatMs(durationMs)}. Expected '${expected}'.`,
+      requirement: 'reports-outcome',
     }
   }
   return undefined
@@ -235,7 +241,7 @@ function findGuardrailError(run: Run): Witness | undefined {
       const because =
         `An experiment started while the success rate was ${observed}. Expected it to be ` +
         'skipped.'
-      return { event, because }
+      return { event, because, requirement: 'guard-respected' }
     }
     const blindMs = Math.max(
       ...gaps.map((gap) => Math.min(gap.untilMs, untilMs) - Math.max(gap.fromMs, fromMs)),
@@ -251,7 +257,7 @@ function findGuardrailError(run: Run): Witness | undefined {
       const because =
         `An experiment of ${formatMs(durationMs)} lasted ${formatMs(lastedMs)}. Expected at ` +
         `most ${formatMs(maxAbortDelayMs)} more.`
-      return { event, because }
+      return { event, because, requirement: 'experiment-duration' }
     }
   }
   return findLateAbort(run) ?? findExcessivePolling(run) ?? findWrongResult(run)
@@ -324,19 +330,19 @@ export default [
     task: 'The controller runs every experiment for its full duration, even if customers receive errors. Implement `canStart` and `monitor`. The method `health` of `balancer` returns `{ successRate }`, the percentage of good responses in the last second.',
     checklist: [
       {
+        id: 'guard-respected',
         text: "No experiment starts while the success rate is below `knob('guard')` or cannot be read.",
-        told: ['An experiment started while'],
       },
       {
         text: 'A running experiment is aborted within 400 ms if the success rate stays below that threshold or stays unreadable.',
       },
       {
+        id: 'experiment-duration',
         text: 'Otherwise, each experiment runs for its `durationMs`, and for at most 400 ms longer.',
-        told: ['An experiment of'],
       },
       {
+        id: 'reports-outcome',
         text: "`monitor` returns `'aborted'` if it ends an experiment early, and `'completed'` otherwise.",
-        told: ['`monitor` returned'],
       },
     ],
     constraints: [
@@ -344,7 +350,10 @@ export default [
         text: 'An experiment is skipped or aborted only after a `health` call has been refused, has lost its connection, has waited for at least 50 ms, or has reported a rate below the threshold.',
         checks: ['no-needless-abort'],
       },
-      { text: 'The controller calls `health` at most 50 times in any second.', told: ['51 times'] },
+      {
+        id: 'health-call-rate',
+        text: 'The controller calls `health` at most 50 times in any second.',
+      },
       'Grading uses several thresholds and durations.',
     ],
     success:
@@ -441,8 +450,8 @@ export default [
     task: 'A paused server keeps receiving a quarter of the requests, and each of them waits for a timeout. Change the routing so that it avoids such a server and uses it again afterward.',
     checklist: [
       {
+        id: 'avoids-paused-server',
         text: `In the scenario *Unresponsive servers*, a server receives at most ${maxCallsPerPause} calls during each of its 1.5 s pauses.`,
-        told: ['during one pause'],
       },
       evenLoad,
       servedInTime,

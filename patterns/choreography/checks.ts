@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { type Form, knownSkills } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Candidate extends Form {
   /** The event of the first registration request. */
   event: number
@@ -121,6 +123,8 @@ export function findMissingEmails(run: Run, template: string): Witness[] {
       return {
         event: findFailure(run, request) ?? event,
         because: because + explainMissingEmail(run, candidate, template),
+        requirement: owners.length > 1 ? 'separate-emails' : undefined,
+        subject: id,
         missing: { service: 'provider', table: 'emails', column: 'recipient', value: email },
       }
     })
@@ -140,7 +144,7 @@ export function findDuplicateEmails(run: Run): Witness[] {
           ? 'without an idempotency key'
           : 'with a new idempotency key'
       const because = `${id} received ${count} ${template} emails; expected ${expected}. The mail service repeated the call ${cause}`
-      return { event: last?.event, because }
+      return { event: last?.event, because, subject: id }
     }),
   )
 }
@@ -224,7 +228,11 @@ export function findIncorrectOffers(run: Run, qualifies: (form: Form) => boolean
     if (isExpected === (offer !== undefined)) return []
     const subject = `${candidate.id} (skills: ${listSkills(candidate).length}, jobs: ${listJobs(candidate).length})`
     const result = offer ? 'has an offer; expected none' : 'has no offer; expected one'
-    return { event: offer?.event ?? candidate.event, because: `${subject} ${result}` }
+    return {
+      event: offer?.event ?? candidate.event,
+      because: `${subject} ${result}`,
+      subject: candidate.id,
+    }
   })
 }
 
@@ -253,7 +261,7 @@ export default [
         const { id, email, event } = candidate
         const stored = run.table('candidate', 'candidates').find((row) => row.id === id)?.jobs
         if (!stored && needsJobs(run, candidate))
-          return [{ event, because: `${id} has no stored job list; expected one` }]
+          return [{ event, because: `${id} has no stored job list; expected one`, subject: id }]
         const expected = describeJobs(listJobs(candidate))
         const others = listOwners(run, email)
           .filter((owner) => owner.id !== id)
@@ -269,6 +277,7 @@ export default [
           .map((jobs) => ({
             event,
             because: `${id} was matched with ${describeJobs(jobs)}; expected ${expected}`,
+            subject: id,
           }))
       }),
     { id: 'jobs-match-skills', role: 'invariant' },
@@ -290,10 +299,19 @@ export default [
         if (version === 2 && isParsed) return []
         const subject = `the event of ${id} has version ${version}`
         if (!deadLetter)
-          return { event, because: `${subject} and is not dead-lettered; expected a dead letter` }
+          return {
+            event,
+            because: `${subject} and is not dead-lettered; expected a dead letter`,
+            subject: id,
+            highlights: [`version ${version}`],
+          }
         const reason = String(deadLetter.payload.why).replace(/^delivered \d+ times?/, '')
         if (reason.includes(String(version))) return []
-        return { event, because: `${subject}, but the reason is "${reason}"; expected the version` }
+        return {
+          event,
+          because: `${subject}, but the reason is "${reason}"; expected the version`,
+          subject: id,
+        }
       }),
     { id: 'cannot-read-lies-aside', role: 'invariant', scenarios: ['new-form'] },
   ),
@@ -309,7 +327,11 @@ export default [
           const actual = `${payload?.correlationId} and ${payload?.email}`
           const expected = row ? `${row.correlation_id} and ${row.form.email}` : 'a known candidate'
           if (actual === expected) return []
-          return { event, because: `${name} carries ${actual}; expected ${expected}` }
+          return {
+            event,
+            because: `${name} carries ${actual}; expected ${expected}`,
+            subject: [payload?.email, payload?.correlationId],
+          }
         })
     },
     { id: 'events-correlation-id-belong', role: 'invariant', when: usesBroker },
@@ -344,11 +366,13 @@ export default [
     'an email that keeps failing is dead-lettered before the run ends',
     (run) =>
       listFailingEmails(run).flatMap(({ id, event, topic, subject, attempts }) => {
-        if (attempts === 0) return { event, because: `${subject} had no attempt; expected one` }
+        if (attempts === 0)
+          return { event, because: `${subject} had no attempt; expected one`, subject: id }
         if (findDeadLetter(run, topic, id)) return []
         return {
           event,
           because: `${subject} failed and is not dead-lettered; expected a dead letter`,
+          subject: id,
         }
       }),
     { id: 'retries-are-bounded', role: 'performance', scenarios: ['repeated'] },

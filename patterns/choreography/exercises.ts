@@ -27,7 +27,7 @@ function findRejectedForms(run: Run): Witness[] {
     const deadLetter = findDeadLetter(run, 'CandidateRegistered', id)
     if (![1, 2].includes(version) || !deadLetter) return []
     const because = `the version ${version} event of ${id} was dead-lettered; expected it to be parsed`
-    return { event: deadLetter.event, because }
+    return { event: deadLetter.event, because, subject: id, highlights: [`version ${version}`] }
   })
 }
 
@@ -37,7 +37,13 @@ function findIncompatibleEvents(run: Run, topic: string): Witness[] {
   return messages.flatMap(({ event, id, payload }) => {
     const subject = `${topic} for ${payload?.candidateId}`
     if (payload?.version !== 1)
-      return { event, because: `${subject} has version ${payload?.version}; expected 1` }
+      return {
+        event,
+        because: `${subject} has version ${payload?.version}; expected 1`,
+        requirement: 'event-unchanged',
+        subject: payload?.candidateId,
+        highlights: [`version ${payload?.version}`],
+      }
     const conflict = messages.find(
       (other) => (other.id === id) !== (other.payload?.candidateId === payload.candidateId),
     )
@@ -46,7 +52,12 @@ function findIncompatibleEvents(run: Run, topic: string): Witness[] {
       conflict.id === id
         ? `${subject} has the message ID of another candidate; expected its own`
         : `${subject} was repeated with another message ID; expected the same ID`
-    return { event, because }
+    return {
+      event,
+      because,
+      requirement: ['stable-message-id', 'event-unchanged'],
+      subject: payload?.candidateId,
+    }
   })
 }
 
@@ -57,11 +68,21 @@ function findIncorrectSkills(run: Run): Witness[] {
     if (!form) return []
     const subject = `the version ${form.version} form of ${form.id}`
     if (![1, 2].includes(form.version))
-      return { event, because: `${subject} was parsed; expected only a dead letter` }
+      return {
+        event,
+        because: `${subject} was parsed; expected only a dead letter`,
+        requirement: 'dead-letters-unparsed',
+        subject: form.id,
+        highlights: [`version ${form.version}`],
+      }
     const actual = JSON.stringify([payload.skills].flat().sort())
     const expected = JSON.stringify(listSkills(form).sort())
     if (actual === expected) return []
-    return { event, because: `${subject} has the skills ${actual}; expected ${expected}` }
+    return {
+      event,
+      because: `${subject} has the skills ${actual}; expected ${expected}`,
+      subject: form.id,
+    }
   })
 }
 
@@ -74,7 +95,12 @@ function findRetriedForms(run: Run): Witness[] {
       .filter((nack) => nack.instance === 'parser' && nack.request === request)
     if ([1, 2].includes(version) || rejections.length <= 1 + faults.length) return []
     const because = `the version ${version} event of ${id} was rejected ${rejections.length} times; expected no retries`
-    return { event: rejections[1]!.event, because }
+    return {
+      event: rejections[1]!.event,
+      because,
+      requirement: 'dead-letters-unparsed',
+      subject: id,
+    }
   })
 }
 
@@ -88,6 +114,8 @@ function findEarlyOffers(run: Run): Witness[] {
     return {
       event,
       because: `${id} has an offer before the job search ended; expected it afterward`,
+      requirement: 'waits-for-job-search',
+      subject: id,
     }
   })
 }
@@ -100,7 +128,7 @@ function findEarlyAcknowledgments(run: Run): Witness[] {
     const ack = run.events('ack').find(({ value }) => value === event)
     if (!output || !ack || ack.event > output.event) return []
     const because = `The job search acknowledged the event of ${payload.candidateId} before the broker had its result, so a crash could lose it. Expected the handler to await \`emit\`.`
-    return { event: ack.event, because }
+    return { event: ack.event, because, subject: payload.candidateId }
   })
 }
 
@@ -157,9 +185,9 @@ export default [
         checks: ['deduplicates-before-calling'],
       },
       {
+        id: 'separate-emails',
         text: 'Candidates who share an address get separate emails.',
         checks: ['every-registered-candidate-hears', 'every-candidate-is-welcomed'],
-        told: ['candidates share'],
       },
     ],
     constraints: [
@@ -221,15 +249,15 @@ export default [
         trials: ['main'],
       },
       {
+        id: 'waits-for-job-search',
         text: 'The coach uses the result of the job search instead of predicting it.',
-        told: ['before the job search'],
       },
       { text: 'No offer is lost if the coach crashes or a message to the broker is lost.' },
     ],
     constraints: [
       { text: 'The fields of the event do not change.', checks: ['events-correlation-id-belong'] },
       { text: 'The coach calls no other service.', checks: ['no-service-calls-another'] },
-      { text: 'An offer may be repeated if it has the same message ID.', told: ['message ID'] },
+      { id: 'stable-message-id', text: 'An offer may be repeated if it has the same message ID.' },
     ],
     success:
       'You moved a reaction to another point in the workflow without changing any other service.',
@@ -271,14 +299,14 @@ export default [
         checks: ['cannot-read-lies-aside'],
       },
       {
+        id: 'dead-letters-unparsed',
         text: 'Such an event is neither parsed nor retried.',
-        told: ['only a dead letter', 'expected no retries'],
       },
     ],
     constraints: [
       {
+        id: 'event-unchanged',
         text: 'The format and the message ID of `SkillsParsed` do not change.',
-        told: ['has version', 'message ID'],
       },
       {
         text: 'No event is lost if the parser crashes or a message to the broker is lost.',

@@ -4,10 +4,13 @@ import {
   compare,
   eventually,
   evidence,
+  forRequirement,
   type Run,
   sometimes,
   type Witness,
 } from 'orrery'
+
+export const explicitSubjects = true
 
 export const formatMs = (ms: number) => `${Math.round(ms)} ms`
 export const isFailed = (request: CallView) => request.outcome !== 'ok'
@@ -104,11 +107,12 @@ export function traceBreaker(run: Run, overrides: Partial<BreakerRules> = {}) {
       const followsProbe = attempt !== undefined && period.state === 'probing'
       periods.push({ event, atMs, state, openMs, cause, followsProbe })
     }
-    const report = (kind: ViolationKind, because: string) =>
+    const report = (kind: ViolationKind, because: string, requirement?: string) =>
       violations.push({
         event,
         kind,
         because,
+        requirement,
         followsProbe: period.followsProbe,
         related: [period.event],
       })
@@ -118,7 +122,11 @@ export function traceBreaker(run: Run, overrides: Partial<BreakerRules> = {}) {
     } else if (event === attempt.call.event) {
       const elapsedMs = atMs - period.atMs
       if (period.state === 'probing') {
-        report('extra-probe', 'Checkout sent a call while a probe was in flight. Expected none.')
+        report(
+          'extra-probe',
+          'Checkout sent a call while a probe was in flight. Expected none.',
+          'one-probe',
+        )
       } else if (period.state === 'open' && elapsedMs < period.openMs - clockToleranceMs) {
         report(
           'call-while-open',
@@ -173,16 +181,18 @@ function findWrongRejections(
     if (index !== findPeriodIndex(periods, endEvent)) return []
     const { state, atMs, openMs, cause, followsProbe } = periods[index]!
     const observed = `Checkout rejected a request ${formatMs(sentMs - atMs)} after ${cause}.`
-    const reject = (kind: ViolationKind, expected: string) => [
+    const reject = (kind: ViolationKind, expected: string, requirement?: string) => [
       {
         event,
         kind,
         followsProbe,
         related: [periods[index]!.event],
         because: `${observed} Expected ${expected}.`,
+        requirement,
       },
     ]
-    if (state === 'half-open') return reject('no-probe', 'it to become the next probe')
+    if (state === 'half-open')
+      return reject('no-probe', 'it to become the next probe', 'next-probe')
     if (state === 'open' && sentMs > atMs + openMs + clockToleranceMs)
       return reject('no-probe', `a probe after ${formatMs(openMs)}`)
     if (state !== 'closed') return []
@@ -219,8 +229,18 @@ export function findWrongResult(run: Run, requests: readonly CallView[]): Witnes
     if (payment && Object.keys(expected).every((key) => result?.[key] === expected[key])) continue
     const observed = `Checkout returned ${JSON.stringify(result ?? null)} for ${payload.id}.`
     return payment
-      ? { event, because: `${observed} Expected ${JSON.stringify(expected)}.` }
-      : { event, because: `${observed} Expected no result, because payments never responded.` }
+      ? {
+          event,
+          because: `${observed} Expected ${JSON.stringify(expected)}.`,
+          requirement: 'fallback-response',
+          subject: payload.id,
+        }
+      : {
+          event,
+          because: `${observed} Expected no result, because payments never responded.`,
+          requirement: 'fallback-response',
+          subject: payload.id,
+        }
   }
   return undefined
 }
@@ -277,7 +297,7 @@ export function findSlowRejections(
     const { state, atMs, openMs } = periods[findPeriodIndex(periods, event)]!
     return state === 'open' && sentMs < atMs + openMs - clockToleranceMs
   })
-  return findSlowRequests(run, requests, 95, limitMs)
+  return forRequirement('fails-fast', findSlowRequests(run, requests, 95, limitMs))
 }
 
 /** Returns the requests that arrive during the outage, after a breaker could have detected it. */

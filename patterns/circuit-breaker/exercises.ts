@@ -68,6 +68,7 @@ function findMissingTimeout(run: Run): Witness | undefined {
       because:
         `Checkout waited ${formatMs(attempt.endMs - attempt.call.sentMs)} for a call to ` +
         `payments. Expected a timeout after ${formatMs(timeoutMs)}.`,
+      requirement: 'keeps-timeout',
     }
   )
 }
@@ -84,6 +85,8 @@ function findDiscardedResult(run: Run): Witness | undefined {
     request && {
       event: request.endEvent,
       because: `${request.payload.id} ${observed}. Expected the result that payments returned.`,
+      requirement: 'returns-result',
+      subject: request.payload.id,
     }
   )
 }
@@ -131,11 +134,12 @@ function findFallbackError(run: Run): Witness | undefined {
       return {
         event,
         because: `Checkout returned ${JSON.stringify(result)}. Expected ${expected}.`,
+        requirement: 'fallback-response',
       }
     }
     if (!charged.has(payload.id)) {
       const because = `${payload.id} was accepted but never charged. Expected a successful call.`
-      return { event, because }
+      return { event, because, subject: payload.id }
     }
   }
   const immediate = requests.filter(({ result }) => !result?.later)
@@ -149,6 +153,7 @@ function findFallbackError(run: Run): Witness | undefined {
     ? {
         event: failed[0].event,
         because,
+        requirement: 'fallback-response',
         ...evidence.count('Failed requests', failed, { atMost: 0 }),
       }
     : findSlowRejections(run, 50)
@@ -176,8 +181,8 @@ function listFailuresWhileHealthy(run: Run) {
 }
 
 const breakerConstraints = [
-  { text: 'The breaker still fails fast while it is open.', told: ['P95 latency'] },
-  { text: 'Calls keep their timeout.', told: ['Expected a timeout'] },
+  { id: 'fails-fast', text: 'The breaker still fails fast while it is open.' },
+  { id: 'keeps-timeout', text: 'Calls keep their timeout.' },
   { text: 'Retries keep their backoff.', checks: ['retries-back-off'] },
   'Grading uses several parameter values.',
 ]
@@ -196,7 +201,7 @@ export default [
     task: 'This breaker opens and never closes, so checkout still rejects every order after the outage. Complete `admit`.',
     checklist: [
       { text: 'After the open duration, the next call becomes a probe.' },
-      { text: 'Other calls are rejected until the probe ends.', told: ['in flight'] },
+      { id: 'one-probe', text: 'Other calls are rejected until the probe ends.' },
     ],
     hint: 'The methods that record a result recognize a probe by the state `half-open`. A breaker that is already in that state has its probe.',
     success: 'The breaker now tests payments with one call at a time and closes by itself.',
@@ -222,8 +227,8 @@ export default [
       { text: 'A late failure neither postpones the probe nor overrules it.', trials: ['main'] },
       { text: 'No late success or failure affects the breaker, even if it has closed again.' },
       {
+        id: 'returns-result',
         text: 'The caller still receives the result of its call.',
-        told: ['the result that payments returned'],
       },
     ],
     constraints: breakerConstraints,
@@ -311,12 +316,12 @@ export default [
     task: 'One successful probe closes the breaker, even if payments still fails intermittently. Close it only after three consecutive probes have succeeded.',
     checklist: [
       {
+        id: 'one-probe',
         text: 'The breaker admits one probe at a time and rejects other calls while it is in flight.',
-        told: ['while a probe was in flight'],
       },
       {
+        id: 'next-probe',
         text: 'After the first or second success, the next call becomes a probe without a further delay.',
-        told: ['to become the next probe'],
       },
       { text: 'A failed probe reopens the breaker for `openMs` and resets the count.' },
     ],
@@ -362,8 +367,8 @@ export default [
     task: 'When payments becomes unreachable, about 30 requests wait for a timeout before the breaker opens. Reduce that waiting without failing requests that payments could serve.',
     checklist: [
       {
+        id: 'total-latency',
         text: `The latencies of all requests that arrive during the outage add up to at most ${maxWaitSeconds} s.`,
-        told: ['The total latency'],
       },
       {
         text: 'No request fails while payments is healthy, except in the first 2 s after the outage.',
@@ -444,6 +449,7 @@ export default [
           because:
             `The total latency was ${seconds} s, because ${waited.length} requests waited for ` +
             `payments. Expected at most ${maxWaitSeconds} s.`,
+          requirement: 'total-latency',
         }
       },
       { id: 'short-waits', role: 'performance', scenarios: ['outage'] },
@@ -458,8 +464,8 @@ export default [
     task: 'Checkout returns an error when it cannot reach payments. Add a fallback that accepts the order and charges it later.',
     checklist: [
       {
+        id: 'fallback-response',
         text: 'If the breaker rejects the call or all attempts fail, checkout responds with `{ order: order.id, paid: false, later: true }`.',
-        told: ['requests failed', 'Checkout returned'],
       },
       {
         text: 'Every deferred order is charged before the run ends, no matter how often its charge fails.',
@@ -473,15 +479,15 @@ export default [
     ],
     constraints: [
       {
+        id: 'returns-result',
         text: 'Checkout tries to charge each order immediately, and it returns that result as before.',
-        told: ['the result that payments returned'],
       },
       { text: 'A deferred order keeps its ID and amount.', checks: ['stable-idempotency-key'] },
       {
         text: 'A request may fail only because checkout or the broker crashes.',
         checks: ['failed-requests'],
       },
-      { text: 'P95 latency is at most 50 ms while the breaker is open.', told: ['P95 latency'] },
+      { id: 'fails-fast', text: 'P95 latency is at most 50 ms while the breaker is open.' },
       ...breakerConstraints.slice(1),
       'An outage lasts up to 9 s, and the run continues for at least 4 s after payments recovers.',
     ],

@@ -10,6 +10,8 @@ import {
   splitId,
 } from './lab.ts'
 
+export const explicitSubjects = true
+
 /** Allows for network latency and for clocks that are rounded to milliseconds. */
 export const toleranceMs = 5
 /** How far an ID can run ahead of its clock, once initially and once more for each restart. */
@@ -109,7 +111,7 @@ function findDuplicateIds(run: Run): Witness[] {
     const because =
       `${call.to} issued the ID ${formatId(run, id)} at ${Math.round(call.endMs!)} ms, but expected a new ID: ` +
       `another message received it at ${Math.round(first.endMs!)} ms${describeCause(run, call)}`
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, subject: call.to }
   })
 }
 
@@ -142,7 +144,7 @@ export function findDecreasingIds(run: Run): Witness[] {
       const because =
         `${call.to} issued ${formatId(run, id)}, but expected an ID above its earlier ` +
         `${formatId(run, previous)}${describeCause(run, call)}`
-      return { event: call.endEvent, because }
+      return { event: call.endEvent, because, subject: call.to }
     })
 }
 
@@ -153,7 +155,7 @@ export function findMisorderedReplies(run: Run): Witness[] {
     const because =
       `the reply ${formatId(run, id)} from ${call.to} sorts before its parent ` +
       `${formatId(run, BigInt(replyTo))}, but expected it to sort after the parent`
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, subject: call.to }
   })
 }
 
@@ -177,7 +179,7 @@ function findInaccurateTimestamps(run: Run): Witness[] {
     const because =
       `${to} issued an ID with the timestamp ${timestampMs} ms, ` +
       `but expected ${Math.floor(minMs)} to ${Math.ceil(maxMs)} ms`
-    return { event: endEvent, because }
+    return { event: endEvent, because, subject: to }
   })
 }
 
@@ -189,7 +191,7 @@ export function findAcceptedFutureParents(run: Run): Witness[] {
     const because =
       `${call.to} accepted a parent that was ${aheadMs} ms ahead of its clock, ` +
       `but the limit is ${run.knobs.maxOffsetMs} ms`
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, requirement: 'rejects-future-parent', subject: call.to }
   })
 }
 
@@ -205,6 +207,7 @@ function findFailedRequests(run: Run): Witness[] {
   return failed.map(({ event, endEvent, outcome, error }) => ({
     event: Math.max(event, endEvent),
     because: `${failed.length} requests failed, but expected none (${error ?? outcome})`,
+    requirement: 'posts-succeed',
   }))
 }
 
@@ -217,7 +220,7 @@ export function findOverlappingLeases(run: Run): Witness[] {
       `the lease has two holders, but the limit is one: ${call.from} received it ` +
       `${Math.round(fromMs - other.fromMs)} ms into the ${run.knobs.leaseMs} ms lease of ` +
       other.call.from
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, subject: [other.call.from, call.from] }
   })
 }
 
@@ -242,7 +245,7 @@ export function findLostMembers(run: Run): Witness[] {
       const because =
         `${user} is missing from the member list, but the join was confirmed` +
         (overwrite ? `; ${overwrite.from} overwrote it with token ${overwrite.payload.token}` : '')
-      return { event: overwrite?.endEvent ?? endEvent, because }
+      return { event: overwrite?.endEvent ?? endEvent, because, subject: user }
     })
 }
 

@@ -59,13 +59,18 @@ const findSlowPosts = (run: Run): Witness[] =>
     .map(({ endEvent, latencyMs }) => ({
       event: endEvent,
       because: `a post took ${Math.round(latencyMs!)} ms, but the limit is ${maxLatencyMs} ms`,
+      requirement: 'posts-succeed',
     }))
 
 function checkIds(run: Run): Witness[] {
   const count = countStatements(run)
   const because = `chat ran ${count} SQL statements, but the limit is ${maxStatements}`
   const isOverLimit = count > maxStatements && run.events('crash').length === 0
-  return [...findDecreasingIds(run), ...findSlowPosts(run), ...(isOverLimit ? [{ because }] : [])]
+  return [
+    ...findDecreasingIds(run),
+    ...findSlowPosts(run),
+    ...(isOverLimit ? [{ because, requirement: 'few-statements' }] : []),
+  ]
 }
 
 const checkReplies = (run: Run): Witness[] => [
@@ -82,6 +87,7 @@ function findErrors(run: Run, service: string, database: string): Witness[] {
     .map(({ endEvent, method, error }) => ({
       event: endEvent,
       because: `${method} threw an error, but expected a response (${error})`,
+      requirement: ['no-errors', 'accepts-current-token'],
     }))
 }
 
@@ -110,6 +116,8 @@ function findNeedlessDenials(run: Run): Witness[] {
     .map(({ endEvent, from }) => ({
       event: endEvent,
       because: `the lock denied ${from} a lease that was free, but expected a grant`,
+      requirement: 'grants-free-lease',
+      subject: from,
     }))
 }
 
@@ -124,12 +132,14 @@ function findWrongStoreResponses(run: Run): Witness[] {
     if (result?.ok !== true) {
       const isStale = calls.some((other) => isNewer(other) && other.event < event)
       const because = `the store rejected ${subject}, but had received no higher token`
-      return isStale && result?.ok === false ? [] : { event, because }
+      return isStale && result?.ok === false
+        ? []
+        : { event, because, requirement: 'accepts-current-token' }
     }
     const newer = accepted.find((other) => isNewer(other) && other.endMs! < call.startedMs!)
     if (newer === undefined) return []
     const because = `the store accepted ${subject}, but expected ${newer.payload.token} or higher`
-    return { event, because }
+    return { event, because, requirement: 'rejects-stale-token' }
   })
 }
 
@@ -146,7 +156,7 @@ function findRejectedDuplicates(run: Run): Witness[] {
       if (attempts.some(({ payload }) => payload.token < highest)) return []
       const subject = `a ${name} with token ${highest}`
       const because = `the store rejected ${subject}, but had received no higher token`
-      return { event, because }
+      return { event, because, requirement: 'accepts-current-token' }
     })
 }
 
@@ -155,7 +165,10 @@ function findUnknownMembers(run: Run): Witness[] {
   const stored: string[] = run.table('store', 'room')[0]?.members ?? []
   return stored
     .filter((user) => !users.includes(user))
-    .map((user) => ({ because: `the list contains ${user}, but expected only users who joined` }))
+    .map((user) => ({
+      because: `the list contains ${user}, but expected only users who joined`,
+      subject: user,
+    }))
 }
 
 /** Compares each timestamp with a clock that has made only the steps within the limit. */
@@ -167,12 +180,21 @@ function findUntrustedTimestamps(run: Run): Witness[] {
     const minMs = Math.floor(Math.min(trusted.minMs, readClock(call).minMs))
     const maxMs = Math.ceil(trusted.ceilingMs + maxLeadMs)
     const actual = `${call.to} issued an ID with the timestamp ${timestampMs} ms`
-    const report = (problem: string) => ({ event: call.endEvent, because: `${actual}, ${problem}` })
+    const report = (problem: string, requirement?: string) => ({
+      event: call.endEvent,
+      because: `${actual}, ${problem}`,
+      requirement,
+      subject: call.to,
+    })
     if (timestampMs > maxMs)
-      return report(`but expected at most ${maxMs} ms, so it has followed a jump beyond the limit`)
+      return report(
+        `but expected at most ${maxMs} ms, so it has followed a jump beyond the limit`,
+        'ignores-clock-jump',
+      )
     if (timestampMs >= minMs - toleranceMs) return []
     return report(
       `but expected at least ${minMs} ms, so it has fallen behind a clock that it should follow`,
+      'keeps-up-with-clock',
     )
   })
 }
@@ -224,13 +246,13 @@ export default [
         checks: ['unique-ids', 'increasing-ids', 'cheap-increasing-ids'],
       },
       {
+        id: 'posts-succeed',
         text: `Every post ${availabilityRequirement}.`,
         checks: ['cheap-increasing-ids', 'no-failed-requests'],
-        told: ['a post took', 'requests failed'],
       },
       {
+        id: 'few-statements',
         text: `In a run without crashes, the two instances together execute at most ${maxStatements} SQL statements, not counting migrations.`,
-        told: ['SQL statements'],
       },
       {
         text: `${timestampRequirement}, plus ${maxLeadMs} ms for each restart.`,
@@ -325,14 +347,14 @@ export default [
         checks: ['causal-order', 'fast-causal-order'],
       },
       {
+        id: 'rejects-future-parent',
         text: "If the parent's timestamp is more than `knob('maxOffsetMs')` ahead of the instance's wall clock, `nextId` throws, and the parent does not affect later IDs.",
         checks: ['bounded-offset', 'fast-causal-order'],
-        told: ['accepted a parent'],
       },
       {
+        id: 'posts-succeed',
         text: `Every other post ${availabilityRequirement}.`,
         checks: ['fast-causal-order', 'no-failed-requests'],
-        told: ['a post took', 'requests failed'],
       },
     ],
     constraints: [
@@ -407,8 +429,8 @@ export default [
         checks: ['one-holder', 'exclusive-and-available'],
       },
       {
+        id: 'grants-free-lease',
         text: `Otherwise, \`acquire\` grants the lease. It may notice an expiry ${expiryToleranceMs} ms late, and it may return \`null\` for one lease duration after the service starts.`,
-        told: ['was free'],
       },
     ],
     constraints: [
@@ -416,7 +438,7 @@ export default [
         text: 'Each token is greater than all earlier tokens, even after a restart.',
         checks: ['increasing-tokens'],
       },
-      { text: '`acquire` may throw only while the database is down.', told: ['threw an error'] },
+      { id: 'no-errors', text: '`acquire` may throw only while the database is down.' },
       'Keep the requests and responses: `acquire` returns `{ token }` or `null`, and `release` receives `{ token }`.',
     ],
     success: 'The lease now lasts for its full duration, whatever the wall clock shows.',
@@ -483,12 +505,12 @@ export default [
     task: 'A worker whose lease has expired can overwrite the member list. Every `read` and `write` already carries the `token` of its lease. Change `store.ts` so that it rejects former holders.',
     checklist: [
       {
+        id: 'rejects-stale-token',
         text: 'If the store has accepted a request with a higher token, a `read` or `write` returns `{ ok: false }` and has no effect.',
-        told: ['the store accepted'],
       },
       {
+        id: 'accepts-current-token',
         text: 'Every other request succeeds with the same response as now.',
-        told: ['the store rejected', 'threw an error'],
       },
       {
         text: 'No confirmed join is lost from the `members` column of the table `room`, even if requests overlap, the database stalls, or the store restarts.',
@@ -580,12 +602,12 @@ export default [
     task: 'The clock of `chat#1` is 3 s ahead for only 100 ms, but its IDs keep that timestamp long afterward. Change `nextId` so that a large jump does not affect the IDs.',
     checklist: [
       {
+        id: 'ignores-clock-jump',
         text: `Timestamps do not follow a forward step of more than \`knob('maxOffsetMs')\`. They stay at most ${maxLeadMs} ms ahead of a clock without that step.`,
-        told: ['followed a jump'],
       },
       {
+        id: 'keeps-up-with-clock',
         text: 'Timestamps keep up with the clock in every other case: after a smaller step, after a long time without requests, and after a large backward step has been corrected.',
-        told: ['fallen behind'],
       },
     ],
     constraints: [

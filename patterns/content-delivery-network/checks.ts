@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 const getFile = 'GET /static/:name'
 export const maxPeak = 20
 
@@ -149,7 +151,9 @@ export function findWrongResponses(run: Run): Witness[] {
       const observed = http!.response!.json?.session
       const expected = http!.request.headers.cookie!.split('=')[1]
       const because = `A visitor received the cart of ${observed}; expected the cart of ${expected}.`
-      return observed === expected ? [] : { event, because }
+      return observed === expected
+        ? []
+        : { event, because, requirement: 'private-responses', subject: [expected, observed] }
     }
     if (method !== getFile) return []
     const name = fileName(request)
@@ -203,6 +207,7 @@ export function findOldVersions(run: Run): Witness[] {
           event: endEvent,
           related: [upload.event],
           because: `${to} served the old ${fileName(upload)} ${Math.ceil(sentMs - upload.endMs!)} ms after the upload was confirmed; expected the new version. ${explainOldCopy(run, upload, to)}`,
+          subject: [fileName(upload), to],
         })),
     ),
   )
@@ -235,7 +240,11 @@ export function listExpiredResponses(run: Run) {
 export function findTtlViolations(run: Run): Witness[] {
   return listExpiredResponses(run)
     .filter(({ isPermitted }) => !isPermitted)
-    .map(({ event, summary }) => ({ event, because: `${summary}; expected revalidation.` }))
+    .map(({ event, summary, history }) => ({
+      event,
+      because: `${summary}; expected revalidation.`,
+      subject: history.name,
+    }))
 }
 
 function findAvoidableErrors(run: Run): Witness[] {
@@ -247,6 +256,7 @@ function findAvoidableErrors(run: Run): Witness[] {
       const report = (reason: string) => ({
         event: request.endEvent,
         because: `${history.edge} returned ${status} for ${history.name} although ${reason}; expected the file.`,
+        subject: history.name,
       })
       if (!fetchFailedDuring(history, request)) return report('no fetch failed during the request')
       const served = history.requests.findLast(
@@ -278,11 +288,14 @@ export function findRedundantFetches(run: Run): Witness[] {
           value: count,
           limit: 1,
           because: `${subject} ${count} times concurrently; expected once.`,
+          requirement: 'revalidates-once',
         }
       const previous = earlier.at(-1)
       const ttlMs = readTtl(previous?.http?.response?.headers['cache-control']) * 1_000
       const because = `${subject} while its copy was fresh; expected a cache hit.`
-      return previous && sentMs < previous.sentMs + ttlMs - 1 ? { count, event, because } : []
+      return previous && sentMs < previous.sentMs + ttlMs - 1
+        ? { count, event, because, requirement: 'revalidates-once', subject: history.name }
+        : []
     }),
   )
   return redundant.sort((a, b) => b.count - a.count).map(({ count, ...witness }) => witness)

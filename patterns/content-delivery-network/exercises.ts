@@ -45,20 +45,21 @@ function findInvalidPolicies(run: Run): Witness[] {
   ]
   return messages.flatMap(({ event, message }) => {
     const header = message.headers['cache-control'] ?? ''
-    const report = (expected: string) => ({
+    const report = (expected: string, requirement?: string) => ({
       event,
       because: `The origin sent \`${header}\`; expected ${expected}.`,
+      requirement,
     })
     const ttl = readTtl(header)
     const browserTtl = Number(/max-age=(\d+)/.exec(header)?.[1] ?? 0)
-    if (!Number.isInteger(ttl)) return report('a TTL in whole seconds')
+    if (!Number.isInteger(ttl)) return report('a TTL in whole seconds', 'ttl-range')
     if (ttl < low || Math.max(ttl, browserTtl) > high)
-      return report(`a TTL from ${low} to ${high} s`)
+      return report(`a TTL from ${low} to ${high} s`, 'ttl-range')
     const directives = header.split(',').map((directive) => directive.trim())
     const missing = ['public', `stale-if-error=${staleSeconds}`].find(
       (directive) => !directives.includes(directive),
     )
-    return missing ? report(`it to include \`${missing}\``) : []
+    return missing ? report(`it to include \`${missing}\``, 'header-unchanged') : []
   })
 }
 
@@ -103,20 +104,26 @@ function findWrongRejections(run: Run): Witness[] {
     if (http!.status === expected && (!header || http!.response!.headers[header])) return []
     const suffix = header ? ` with the header \`${header}\`` : ''
     const because = `${to} returned ${http!.status ?? 'no response'} for the invalid request ${method.split(' ')[0]} ${http!.path}; expected ${expected}${suffix}.`
-    return { event: Math.max(event, endEvent), because }
+    return { event: Math.max(event, endEvent), because, requirement: 'errors-unchanged' }
   })
 }
 
 function findUploadErrors(run: Run, upload: Call): Witness[] {
   const { sentMs, latencyMs = run.endMs - sentMs, http } = upload
-  const report = (observed: string, expected: string) => [
+  const report = (observed: string, expected: string, requirement?: string) => [
     {
       event: Math.max(upload.event, upload.endEvent),
       because: `The upload of ${fileName(upload)} ${observed}; expected ${expected}.`,
+      requirement,
+      subject: fileName(upload),
     },
   ]
   if (latencyMs > limits.responseMs)
-    return report(`took ${Math.round(latencyMs)} ms`, `a response within ${limits.responseMs} ms`)
+    return report(
+      `took ${Math.round(latencyMs)} ms`,
+      `a response within ${limits.responseMs} ms`,
+      'purge-gives-up',
+    )
   const outages = listOutages(run).filter(
     ({ fromMs, untilMs }) => fromMs <= sentMs + latencyMs && untilMs >= sentMs,
   )
@@ -124,18 +131,22 @@ function findUploadErrors(run: Run, upload: Call): Witness[] {
   if (outages.some(({ kind, parties }) => kind === 'crash' && parties.includes('database/origin')))
     return http!.status === 204 || http!.status! >= 500
       ? []
-      : report(`returned ${http!.status} while the database was down`, 'a server error')
+      : report(
+          `returned ${http!.status} while the database was down`,
+          'a server error',
+          'errors-unchanged',
+        )
   const isUnreachable = outages.some(
     ({ fromMs, untilMs }) => fromMs <= sentMs && untilMs > sentMs + limits.responseMs,
   )
   if (http!.status === 204 && isUnreachable)
-    return report('returned 204 although an edge server was unreachable', '503')
+    return report('returned 204 although an edge server was unreachable', '503', 'purge-gives-up')
   if (http!.status !== 204) {
     const observed = `returned ${http!.status} after ${Math.round(latencyMs)} ms`
     if (!outages.some(({ untilMs }) => untilMs > sentMs + 1_000))
-      return report(observed, '204 after a retry')
+      return report(observed, '204 after a retry', 'purge-retried')
     if (http!.status !== 503 || latencyMs < limits.retryMs)
-      return report(observed, `503 after at least ${limits.retryMs} ms`)
+      return report(observed, `503 after at least ${limits.retryMs} ms`, 'purge-gives-up')
   }
   // A lost or delayed message makes an edge server unhealthy without causing an outage.
   if (outages.length === 0 && hasFaults(run)) return []
@@ -146,6 +157,7 @@ function findUploadErrors(run: Run, upload: Call): Witness[] {
   return report(
     `had not reached the healthy ${late.to} after ${Math.round(late.sentMs - sentMs)} ms`,
     `at most ${limits.uploadMs} ms`,
+    'healthy-edge-purged',
   )
 }
 
@@ -153,9 +165,14 @@ function findMissedTargets(run: Run): Witness[] {
   if (hasFaults(run)) return []
   const [uploadMs, fetches] = [measureUploadMs(run), originFetches(run).length]
   if (uploadMs > limits.uploadMs)
-    return [{ because: `An upload took ${uploadMs} ms; expected at most ${limits.uploadMs} ms.` }]
+    return [
+      {
+        because: `An upload took ${uploadMs} ms; expected at most ${limits.uploadMs} ms.`,
+        requirement: 'cheap-upload',
+      },
+    ]
   const because = `The origin received ${fetches} file requests; expected at most ${limits.fetches}.`
-  return fetches > limits.fetches ? [{ because }] : []
+  return fetches > limits.fetches ? [{ because, requirement: 'cheap-upload' }] : []
 }
 
 /** Finds file requests that waited for something other than one fetch of the same URL. */
@@ -171,7 +188,7 @@ function findNeedlessWaits(run: Run): Witness[] {
       const delayMs = endMs - Math.max(sentMs + 5, ...ends) - 5
       if (delayMs <= limits.slackMs) return []
       const because = `${edge} delayed a request for ${name} by a further ${Math.round(delayMs)} ms; expected at most ${limits.slackMs} ms.`
-      return { event, because }
+      return { event, because, requirement: 'shared-fetch-ends', subject: name }
     }),
   )
 }
@@ -197,6 +214,7 @@ function findUnsharedErrors(run: Run): Witness[] {
       const report = (event: number, problem: string) => ({
         event,
         because: `A ${name} request ${problem}.`,
+        requirement: 'private-responses',
       })
       if (repeated)
         return report(repeated.event, 'started a second fetch; expected it to use its first one')
@@ -231,7 +249,7 @@ function findWrongErrors(run: Run): Witness[] {
     const [served, fetched] = [countNotFound(requests), countNotFound(fetches)]
     if (served > fetched) {
       const because = `${edge} returned 404 for ${name} ${served} times but received it in only ${fetched} of its fetches; expected one fetch for each response that is not shareable.`
-      return [{ event: requests.at(-1)!.endEvent, because }]
+      return [{ event: requests.at(-1)!.endEvent, because, requirement: 'private-responses' }]
     }
     return requests.flatMap(({ http, sentMs, endMs = run.endMs, endEvent }) => {
       const status = http!.status ?? 0
@@ -258,7 +276,7 @@ function findMissingRevalidations(run: Run): Witness[] {
       )
       if (!hasCopy || http!.request.headers['if-none-match']) return []
       const because = `${history.edge} fetched ${history.name} without the ETag of its copy; expected \`If-None-Match\`.`
-      return { event, because }
+      return { event, because, subject: history.name }
     }),
   )
 }
@@ -307,6 +325,7 @@ function findWrongHeaders(run: Run): Witness[] {
       const report = (observed: string, expected: string) => ({
         event,
         because: `${history.edge} served ${history.name} ${observed}; expected ${expected}.`,
+        subject: history.name,
       })
       const missing = [...originHeaders, 'age', 'x-cache'].find((name) => !headers[name])
       if (missing)
@@ -338,13 +357,15 @@ function findUncachedFiles(run: Run): Witness[] {
   return originFetches(run).flatMap(({ from, http, endEvent: event }) => {
     if (http!.response === undefined) return []
     const header = http!.response.headers['cache-control'] ?? ''
-    const report = (problem: string) => ({
+    const report = (problem: string, requirement?: string) => ({
       event,
       because: `The origin sent \`${header}\`${problem}`,
+      requirement,
     })
     if (/private|no-store|no-cache/.test(header))
       return report(
         `, so ${from} kept no copy. Expected a header that lets all visitors share one.`,
+        'shared-copy',
       )
     if (readTtl(header) === expected) return []
     return report(`. Expected a TTL of ${expected} s in \`max-age\`, which counts seconds.`)
@@ -362,12 +383,20 @@ function findUnrefreshedCopies(run: Run): Witness[] {
       return {
         event,
         because: `${summary}; expected it to wait for the origin after ${graceMs} ms.`,
+        subject: history.name,
       }
     const isRefreshing = history.fetches.some(
       ({ sentMs, endMs = run.endMs }) =>
         sentMs <= request.endMs! + limits.slackMs && endMs >= request.sentMs,
     )
-    return isRefreshing ? [] : { event, because: `${summary} and started no fetch; expected one.` }
+    return isRefreshing
+      ? []
+      : {
+          event,
+          because: `${summary} and started no fetch; expected one.`,
+          requirement: 'revalidates-once',
+          subject: history.name,
+        }
   })
 }
 
@@ -388,6 +417,8 @@ function findBlockedVisitors(run: Run): Witness[] {
       return {
         event: Math.max(request.event, request.endEvent),
         because: `A visitor waited ${Math.round(latencyMs)} ms for ${history.name}, although the copy at ${history.edge} had expired only ${Math.max(0, overdueMs)} ms earlier; expected an immediate response.`,
+        requirement: 'serves-stale',
+        subject: history.name,
       }
     }),
   )
@@ -407,7 +438,7 @@ export default [
     title: 'Let the edge servers keep the logo',
     task: 'The origin forbids caching, so every visitor waits for a round trip to California. Change the header that `cacheControl` returns.',
     checklist: [
-      { text: 'All visitors of an edge server share one copy.', told: ['kept no copy'] },
+      { id: 'shared-copy', text: 'All visitors of an edge server share one copy.' },
       { text: 'The copy expires after `ttlMs` milliseconds.' },
     ],
     hint: 'Replace `no-store` with the directive that gives the TTL in seconds.',
@@ -439,14 +470,14 @@ export default [
         checks: ['spread-expiry', 'origin-peak'],
       },
       {
+        id: 'ttl-range',
         text: 'Every TTL is a whole number of seconds, at least half of `ttlMs` and at most `ttlMs`.',
-        told: ['expected a TTL'],
       },
     ],
     constraints: [
       {
+        id: 'header-unchanged',
         text: 'The header keeps `public`, and its `stale-if-error` value still follows the parameter `staleSeconds`.',
-        told: ['expected it to include'],
       },
       '`ttlMs` can be from 2 to 14 s.',
     ],
@@ -505,26 +536,26 @@ export default [
         checks: ['upload-invalidates', 'no-old-version'],
       },
       {
+        id: 'purge-retried',
         text: 'If an edge server is down or unresponsive or a message is lost, the upload still returns 204 if the problem ends within 1 s.',
-        told: ['204 after a retry'],
       },
       {
+        id: 'purge-gives-up',
         text: 'If an edge server never confirms, the upload returns 503, no sooner than 2 s after it began. It always responds within 4 s.',
-        told: ['expected 503', 'a response within'],
       },
       {
+        id: 'healthy-edge-purged',
         text: 'A healthy edge server stops serving the old version within 500 ms of the upload, even if another one is unavailable.',
-        told: ['had not reached the healthy'],
       },
     ],
     constraints: [
       {
+        id: 'cheap-upload',
         text: 'Without faults, each upload takes at most 500 ms, and the origin receives at most 20 file requests in the whole scenario.',
-        told: ['An upload took', 'file requests; expected'],
       },
       {
+        id: 'errors-unchanged',
         text: 'An unknown file still returns 404, and a failed database write still causes a 5xx status.',
-        told: ['the invalid request', 'a server error'],
       },
       'A client can repeat an upload, and the number of edge servers varies.',
       'The database responds within 400 ms.',
@@ -626,9 +657,9 @@ export default [
         trials: ['failed-fetches'],
       },
       {
+        id: 'private-responses',
         text: 'A response that is not shareable, such as a cart or a 404 response, goes only to the request that started the fetch. The others then start their own fetches in parallel, within 50 ms.',
         checks: ['collapse-misses', 'correct-responses'],
-        told: ['the cart of', 'A cart request', 'A missing.svg request', 'not shareable'],
       },
       {
         text: 'A request that arrives after a purge does not share a fetch that started before the purge.',
@@ -637,8 +668,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'shared-fetch-ends',
         text: 'All requests that share a fetch receive its outcome within 50 ms, and none waits for another key.',
-        told: ['delayed a request'],
       },
       'The edge server keeps its other behavior, including TTLs, revalidation, `stale-if-error`, response headers, pushes, purges, and the rejection of invalid requests.',
     ],
@@ -729,12 +760,12 @@ export default [
     task: 'Whenever a copy expires, the next visitor waits for the origin, although the file has rarely changed. Let the edge server answer that visitor immediately and refresh the copy in the background.',
     checklist: [
       {
+        id: 'serves-stale',
         text: `For ${graceMs} ms after a copy expires, requests receive it without waiting.`,
-        told: ['an immediate response'],
       },
       {
+        id: 'revalidates-once',
         text: 'Such a request starts a fetch, unless one for that file is already in flight.',
-        told: ['started no fetch', 'expected once', 'expected a cache hit'],
       },
       { text: 'A request for an older copy waits for the origin, as it does now.' },
       { text: 'A background fetch can fail without crashing the edge server.', trials: ['outage'] },

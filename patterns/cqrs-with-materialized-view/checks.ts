@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Result {
   id: string
   title: string
@@ -68,7 +70,7 @@ function findStaleSearches(run: Run, lagMs: number): Witness[] {
       const expected = countReviews(id, isDue)
       if (reviewCount >= expected) continue
       const because = `${id} shows ${reviewCount} reviews; expected the ${expected} that are more than ${lagMs} ms old`
-      return { event: search.endEvent, because }
+      return { event: search.endEvent, because, subject: id }
     }
     return []
   })
@@ -81,35 +83,52 @@ export function findIncorrectSearches(run: Run): Witness[] {
   const stableCourses = joinOwners(run).filter(
     ({ id, reviewCount }) => reviewCount > 0 && !reviewedIds.has(id),
   )
-  function describeProblem(search: CallView): string | undefined {
+  function describeProblem(search: CallView): Witness | undefined {
     const results = listResults(search)
     const { limit } = search.payload
     const minimum = Math.min(limit, initialCourses)
     if (results.length < minimum)
-      return `a search returned ${results.length} courses; expected at least ${minimum}`
+      return {
+        because: `a search returned ${results.length} courses; expected at least ${minimum}`,
+      }
     if (results.length > limit)
-      return `a search returned ${results.length} courses; expected at most ${limit}`
+      return { because: `a search returned ${results.length} courses; expected at most ${limit}` }
     for (const [index, result] of results.entries()) {
       const { id, title, reviewCount } = result
       const low = countReviews(id, () => false)
       const high = countReviews(id, ({ sentMs }) => sentMs <= search.endMs!)
-      if (!title) return `${id} has no title; expected only known courses`
+      if (!title) return { because: `${id} has no title; expected only known courses`, subject: id }
       if (!(reviewCount >= low))
-        return `${id} shows ${reviewCount} reviews; expected at least ${low}`
-      if (reviewCount > high) return `${id} shows ${reviewCount} reviews; expected at most ${high}`
+        return {
+          because: `${id} shows ${reviewCount} reviews; expected at least ${low}`,
+          subject: id,
+        }
+      if (reviewCount > high)
+        return {
+          because: `${id} shows ${reviewCount} reviews; expected at most ${high}`,
+          subject: id,
+        }
       const previous = results[index - 1]
       if (previous && byRank(previous, result) >= 0)
-        return `${id} follows ${previous.id}; expected the better course first`
+        return {
+          because: `${id} follows ${previous.id}; expected the better course first`,
+          subject: id,
+        }
     }
     const last = results.at(-1)!
     const omitted = stableCourses.find(
       (course) => byRank(course, last) < 0 && !results.some(({ id }) => id === course.id),
     )
-    return omitted && `a search omits ${omitted.id}; expected it before ${last.id}`
+    return (
+      omitted && {
+        because: `a search omits ${omitted.id}; expected it before ${last.id}`,
+        subject: omitted.id,
+      }
+    )
   }
   return listResponses(run).flatMap((search) => {
-    const because = describeProblem(search)
-    return because ? { event: search.endEvent, because } : []
+    const witness = describeProblem(search)
+    return witness ? { ...witness, event: search.endEvent } : []
   })
 }
 
@@ -133,6 +152,8 @@ export function findFinalDifferences(run: Run): Witness[] {
       .map((field) => ({
         event,
         because: `the final ${field} of ${course.id} is ${actual?.[field] ?? 'missing'}; expected ${course[field]}`,
+        subject: [course.id, field],
+        highlights: [course[field], actual?.[field]],
       }))
   })
 }
@@ -184,7 +205,11 @@ export default [
       const stored = new Set(run.table('reviews', 'reviews').map(({ id }) => id))
       return listPosts(run)
         .filter(({ outcome, payload }) => outcome === 'ok' && !stored.has(payload.id))
-        .map(({ event, payload }) => ({ event, because: `${payload.id} has 0 rows; expected 1` }))
+        .map(({ event, payload }) => ({
+          event,
+          because: `${payload.id} has 0 rows; expected 1`,
+          subject: payload.id,
+        }))
     },
     { id: 'reviews-are-stored', role: 'invariant' },
   ),
@@ -196,7 +221,13 @@ export default [
       // Reporting the last search keeps an incorrect result as the first failure of a run.
       const last = calls.at(-1)
       const count = calls.filter(({ request }) => request === last?.request).length
-      return last && { event: last.event, because: `a search made ${count} calls; expected 0` }
+      return (
+        last && {
+          event: last.event,
+          because: `a search made ${count} calls; expected 0`,
+          subject: `made ${count}`,
+        }
+      )
     },
     { id: 'search-asks-no-other', role: 'invariant' },
   ),

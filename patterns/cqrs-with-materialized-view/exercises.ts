@@ -28,6 +28,7 @@ function findUnappliedReview(run: Run): Witness | undefined {
     delivery && {
       event: delivery.event,
       because: `a review of ${delivery.payload.courseId} was acknowledged without being applied, so the broker will not deliver it again; expected it in the view`,
+      subject: delivery.payload.courseId,
     }
   )
 }
@@ -51,6 +52,7 @@ function findFallbackProblem(run: Run): Witness | undefined {
     needless && {
       event: needless.lastEvent,
       because: 'a search called an owner although the view was available; expected a local query',
+      requirement: 'search-uses-view',
     }
   )
 }
@@ -143,7 +145,7 @@ export default [
     constraints: [
       '`search.ts` calls `backfill` for each source every 250 ms, and searches fail until both rows in `backfills` are `done`.',
       'Load the pages without pausing between them, so that searches resume promptly.',
-      { text: `A run makes at most ${maxExportCalls} \`export\` calls.`, told: ['export calls'] },
+      { id: 'few-exports', text: `A run makes at most ${maxExportCalls} \`export\` calls.` },
     ],
     success: 'The view can now be rebuilt from its owners at any time.',
     question: 'Why must the queue be bound before the first page is read?',
@@ -198,6 +200,7 @@ export default [
         if (calls <= maxExportCalls) return findFinalDifferences(run)
         return {
           because: `the number of export calls is ${calls}; expected at most ${maxExportCalls}`,
+          requirement: 'few-exports',
         }
       },
       { id: 'view-is-loaded', role: 'invariant' },
@@ -273,8 +276,8 @@ export default [
     checklist: [
       { text: 'No search fails while the search database is down or the view is loading.' },
       {
+        id: 'search-uses-view',
         text: 'A search calls no owner while the view is available.',
-        told: ['although the view was available'],
       },
       {
         text: 'Every result is complete and ranked. If an owner is down too, the search fails instead of returning another ranking.',

@@ -11,6 +11,8 @@ import {
 } from 'orrery'
 import { computeSampleRating, finalQueriesMs, firstNewOrder, products } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Review {
   order: number
   rating: number | null
@@ -111,6 +113,9 @@ export function findWrongDecision(run: Run): Witness | undefined {
   return {
     event: command.endEvent,
     because: `${command.method} for order ${command.payload.order} returned ${JSON.stringify(actual)}; expected ${JSON.stringify(expected)}`,
+    requirement: expected.rejected ? undefined : 'retry-recognized',
+    highlights: [command.method, actual?.rejected],
+    subject: `order ${command.payload.order}`,
   }
 }
 
@@ -196,6 +201,7 @@ export function findStalePages(run: Run, ageMs: number): Witness[] {
     return {
       event: page.endEvent,
       because: `the ${page.payload.product} page lacks a change to order ${missed.payload.order} that was accepted ${age} ms before the query`,
+      subject: [`order ${missed.payload.order}`, page.payload.product],
     }
   })
 }
@@ -206,11 +212,20 @@ export function findWrongOwnReviews(run: Run): Witness[] {
     const subject = `the query for order ${payload.order} returned`
     if (!(result?.version >= payload.minVersion)) {
       const actual = result?.version ? `version ${result.version}` : 'no version'
-      return { event, because: `${subject} ${actual}; expected at least ${payload.minVersion}` }
+      return {
+        event,
+        because: `${subject} ${actual}; expected at least ${payload.minVersion}`,
+        highlights: [actual],
+        subject: `order ${payload.order}`,
+      }
     }
     const changes = listPossibleChanges(run, endMs!).filter(({ order }) => order === payload.order)
     if (changes.some((change) => isSame(result, change))) return []
-    return { event, because: `${subject} ${JSON.stringify(result)}; expected an accepted version` }
+    return {
+      event,
+      because: `${subject} ${JSON.stringify(result)}; expected an accepted version`,
+      subject: `order ${payload.order}`,
+    }
   })
 }
 
@@ -223,6 +238,8 @@ function findMissingOwnReviews(run: Run): Witness[] {
     .map(({ endEvent, payload }) => ({
       event: endEvent,
       because: `the final query for order ${payload.order} returned pending; expected version ${versions.get(payload.order)}`,
+      subject: `order ${payload.order}`,
+      highlights: [`version ${versions.get(payload.order)}`],
     }))
 }
 
@@ -242,20 +259,29 @@ export const countStatements = (run: Run, query: CallView): number =>
 export function findWrongWaits(run: Run): Witness[] {
   const { minMs, maxMs, extraMs, statements } = waitLimits
   return listQueries(run, 'review').flatMap((query) => {
-    const report = (problem: string): Witness => ({
+    const report = (problem: string, requirement?: string): Witness => ({
       event: query.endEvent,
       because: `the query for order ${query.payload.order} ${problem}`,
+      requirement,
+      subject: `order ${query.payload.order}`,
     })
     const latencyMs = Math.ceil(query.latencyMs!)
     if (query.result?.pending && latencyMs < minMs)
-      return report(`returned pending after ${latencyMs} ms; expected at least ${minMs} ms`)
-    if (latencyMs > maxMs) return report(`took ${latencyMs} ms; expected at most ${maxMs} ms`)
+      return report(
+        `returned pending after ${latencyMs} ms; expected at least ${minMs} ms`,
+        'pending-after-wait',
+      )
+    if (latencyMs > maxMs)
+      return report(`took ${latencyMs} ms; expected at most ${maxMs} ms`, 'prompt-query')
     const waitMs = measureExtraWaitMs(run, query)
     if (waitMs > extraMs)
-      return report(`continued ${waitMs} ms after its event; expected at most ${extraMs} ms`)
+      return report(
+        `continued ${waitMs} ms after its event; expected at most ${extraMs} ms`,
+        'prompt-query',
+      )
     const count = countStatements(run, query)
     if (count <= statements) return []
-    return report(`used ${count} statements; expected at most ${statements}`)
+    return report(`used ${count} statements; expected at most ${statements}`, 'few-statements')
   })
 }
 
@@ -330,7 +356,7 @@ export default [
         const version = stored.get(payload.order)?.version ?? 0
         if (!(version < result?.version)) return []
         const because = `order ${payload.order} is stored at version ${version}; expected at least ${result.version}`
-        return { event, because }
+        return { event, because, subject: `order ${payload.order}` }
       })
     },
     { id: 'accepted-commands-stored', role: 'invariant' },
@@ -346,6 +372,7 @@ export default [
         .filter((review) => !possible.some((it) => it.order === review.order && isSame(review, it)))
         .map(({ order, version }) => ({
           because: `version ${version} of order ${order} matches 0 accepted commands; expected 1`,
+          subject: `order ${order}`,
         }))
     },
     { id: 'rejected-command-changes-nothing', role: 'invariant' },
@@ -360,6 +387,8 @@ export default [
         .map(({ endEvent, payload, result }) => ({
           event: endEvent,
           because: `the ${payload.product} page has ${result?.reviews} reviews and an average of ${result?.average}; expected totals and reviews that match accepted commands`,
+          requirement: 'withdrawn-not-listed',
+          subject: payload.product,
         }))
     },
     { id: 'each-average-reviews', role: 'invariant' },
@@ -373,9 +402,14 @@ export default [
         .filter(({ sentMs }) => sentMs >= finalQueriesMs)
         .flatMap((page) => {
           const { product } = page.payload
-          const difference = findDifference(page, selectVisible(stored, product))
+          const visible = selectVisible(stored, product)
+          const difference = findDifference(page, visible)
           const because = `the final ${product} page ${difference}`
-          return difference ? { event: page.endEvent, because } : []
+          const differing = visible
+            .slice(0, 3)
+            .find(({ text }, index) => page.result?.latest?.[index]?.text !== text)
+          const subject = [product, differing && `order ${differing.order}`, differing?.text]
+          return difference ? { event: page.endEvent, because, subject } : []
         })
     },
     { id: 'end-read-side-shows', role: 'invariant', scenarios: ['sale', 'copies'] },

@@ -57,7 +57,7 @@ function findWrongHistograms(run: Run): Witness[] {
     // A check of the lab reports a page that no set of reviews explains.
     if (histograms.length === 0 || histograms.includes(actual)) return []
     const because = `the ${page.payload.product} page has the stars ${actual}; expected ${histograms[0]}`
-    return { event: page.endEvent, because }
+    return { event: page.endEvent, because, subject: page.payload.product }
   })
 }
 
@@ -72,6 +72,7 @@ function findExpensiveQueries(run: Run): Witness | undefined {
   return {
     event: worst?.event,
     because: `a query costs ${pages} database pages; expected at most ${maxDatabasePages}; the most expensive statement accessed ${worst?.payload?.pages} pages`,
+    requirement: 'few-pages',
   }
 }
 
@@ -84,7 +85,10 @@ function findRepeatedEvent(run: Run): Witness | undefined {
   const repeated = changes.find((change, index) => changes.indexOf(change) < index)
   if (!repeated) return undefined
   const count = changes.filter((change) => change === repeated).length
-  return { because: `${repeated} has ${count} events; expected 1` }
+  return {
+    because: `${repeated} has ${count} events; expected 1`,
+    requirement: 'retry-adds-no-event',
+  }
 }
 
 function findMissingEvent(run: Run): Witness | undefined {
@@ -98,6 +102,7 @@ function findMissingEvent(run: Run): Witness | undefined {
   return {
     event: command.endEvent,
     because: `${command.method} stored version ${command.result.version} of order ${command.payload.order}, but no event contained that version, so the read model could not apply it`,
+    subject: `order ${command.payload.order}`,
   }
 }
 
@@ -109,6 +114,7 @@ function findCountedWithdrawal(run: Run): Witness | undefined {
   return {
     event: after.endEvent,
     because: `the page counts ${after.result.reviews} reviews, including the withdrawn review; expected ${after.result.reviews - 1}`,
+    requirement: 'withdrawn-not-listed',
   }
 }
 
@@ -122,9 +128,9 @@ export default [
     checklist: [
       { text: 'A second review of an order is rejected, even after a withdrawal.' },
       {
+        id: 'withdrawn-not-listed',
         text: 'Pages neither list nor count withdrawn reviews.',
         checks: ['models-are-separate', 'each-average-reviews'],
-        told: ['page'],
       },
     ],
     hint: 'Let `loadForCommand` run its own SQL statement with `tx.query`, in the way that `loadReviews` uses `source.query`. It needs no join.',
@@ -182,16 +188,16 @@ export default [
         checks: ['authors-see-changes', 'read-your-writes'],
       },
       {
+        id: 'pending-after-wait',
         text: 'If no such version arrives within 300 ms, it returns `{ pending: true }`. A database error may fail the query, but it does not cause an earlier `pending`.',
-        told: ['returned pending after'],
       },
       {
+        id: 'prompt-query',
         text: 'Without faults, it ends within 400 ms, and within 80 ms after the event is available to `products`.',
-        told: ['expected at most 400 ms', 'after its event'],
       },
       {
+        id: 'few-statements',
         text: 'Without faults, it uses at most 20 SQL statements.',
-        told: ['statements; expected'],
       },
     ],
     constraints: [
@@ -246,6 +252,7 @@ export default [
           .map(({ endEvent, latencyMs }) => ({
             event: endEvent,
             because: `a query returned pending after ${Math.ceil(latencyMs!)} ms; expected at least ${waitLimits.minMs} ms`,
+            requirement: 'pending-after-wait',
           })),
       ],
       { id: 'authors-see-changes', role: 'invariant' },
@@ -265,11 +272,11 @@ export default [
         trials: ['main'],
       },
       {
+        id: 'retry-recognized',
         text: 'Any of the three commands is a retry if the stored review has the version `expectedVersion + 1` and exactly the rating and text that the command would store. A retry returns `{ version }` with the stored version, instead of a conflict, `already-reviewed`, or `not-found`.',
         checks: ['stale-commands-rejected', 'review-buyer-order-fit'],
-        told: ['expected {"version"'],
       },
-      { text: 'A retry records no further event.', told: ['events; expected 1'] },
+      { id: 'retry-adds-no-event', text: 'A retry records no further event.' },
       {
         text: 'These rules hold for concurrent commands, and if the service or its database crashes.',
         checks: ['stale-commands-rejected', 'review-buyer-order-fit'],
@@ -326,8 +333,8 @@ export default [
         trials: ['main'],
       },
       {
+        id: 'few-pages',
         text: 'In the sale, `products` accesses at most 15 database pages per `page` query on average, including its other work.',
-        told: ['database pages'],
       },
       {
         text: 'The counts are also correct for a product without reviews, if events are late or duplicated, and if an instance or the database crashes.',

@@ -11,6 +11,8 @@ import {
 } from 'orrery'
 import { listDelaysMs, totalBackoffMs, validPostalCodes } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Order {
   id: string
   street: string
@@ -82,7 +84,7 @@ export const findSlowOrders = (run: Run, limitMs: number): Witness[] =>
     const waitMs = measureWaitMs(run, order)
     if (waitMs <= limitMs) return []
     const because = `${order.payload.id} waited ${waitMs} ms for its label; expected at most ${limitMs} ms`
-    return { event: order.event, because }
+    return { event: order.event, because, requirement: 'prompt-label', subject: order.payload.id }
   })
 
 /** Finds orders that were dead-lettered without the configured attempts and delays. */
@@ -103,19 +105,19 @@ export function findShortenedRetries(run: Run, orders: readonly CallView[]): Wit
       const elapsedMs = Math.round(deadLetter.atMs - sentMs)
       if (elapsedMs >= expectedMs) return []
       const because = `${id} was dead-lettered after ${elapsedMs} ms; expected retries for at least ${expectedMs} ms`
-      return { event, because }
+      return { event, because, subject: id }
     }
     const attempts = listAttempts(run, id)
     if (attempts.length !== maxAttempts) {
       const because = `${id} was dead-lettered after attempt ${attempts.length}; expected ${maxAttempts} attempts`
-      return { event, because }
+      return { event, because, subject: id, highlights: [`attempt ${attempts.length}`] }
     }
     return listDelaysMs(run.knobs).flatMap((expectedMs, index) => {
       const retry = attempts[index + 1]!
       const delayMs = Math.round(retry.sentMs - (attempts[index]!.endMs ?? run.endMs))
       if (delayMs >= expectedMs - 1) return []
       const because = `retry ${index + 1} of ${id} came after ${delayMs} ms; expected a delay of at least ${expectedMs} ms`
-      return { event: retry.event, because }
+      return { event: retry.event, because, subject: id }
     })
   })
 }
@@ -138,7 +140,11 @@ export const findExtraLabels = (run: Run): Witness[] =>
     const count = listLabels(run).filter(({ order_id }) => order_id === id).length
     if (count <= 1) return []
     const event = listCarrierCalls(run, id).at(-1)?.event
-    return { event, because: `the carrier created ${count} labels for ${id}; expected 1` }
+    return {
+      event,
+      because: `the carrier created ${count} labels for ${id}; expected 1`,
+      subject: id,
+    }
   })
 
 /** Finds calls to the carrier for a message that arrived after its order had been shipped. */
@@ -163,7 +169,7 @@ export function findRedundantCalls(run: Run): Witness[] {
     const redundant = duplicate && calls.find(({ event }) => event > duplicate.event)
     if (!redundant) return []
     const because = `the carrier was called for ${id}, which was already shipped; expected no call`
-    return { event: redundant.event, because }
+    return { event: redundant.event, because, requirement: 'no-repeated-shipment', subject: id }
   })
 }
 
@@ -175,7 +181,7 @@ function findIncorrectParcels(run: Run): Witness[] {
     const actual = label ? `${label.order_id} to ${label.street}, ${label.postal_code}` : 'no order'
     const expected = `${id} to ${order?.street}, ${corrections[id] ?? order?.postalCode}`
     if (actual === expected) return []
-    return { because: `the label of a parcel is for ${actual}; expected ${expected}` }
+    return { because: `the label of a parcel is for ${actual}; expected ${expected}`, subject: id }
   })
 }
 
@@ -268,6 +274,7 @@ export default [
         .map(({ event, payload }) => ({
           event,
           because: `${payload.id} has 0 parcels; expected 1`,
+          subject: payload.id,
         })),
     { id: 'replayed-order-becomes-parcel', role: 'demonstration' },
   ),

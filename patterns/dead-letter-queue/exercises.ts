@@ -81,12 +81,22 @@ function findRetriedPoison(run: Run): Witness[] {
   return listAcceptedOrders(run).flatMap(({ event, payload }) => {
     if (isValid(payload)) return []
     if (!findDeadLetter(run, payload.id))
-      return { event, because: `${payload.id} has 0 dead letters; expected 1` }
+      return {
+        event,
+        because: `${payload.id} has 0 dead letters; expected 1`,
+        requirement: 'invalid-dead-lettered',
+        subject: payload.id,
+      }
     // After a timeout, the consumer does not know that the address is invalid.
     const attempts = listAttempts(run, payload.id).filter(({ outcome }) => outcome !== 'timeout')
     if (attempts.length >= 1 && attempts.length <= limit) return []
     const because = `the invalid order ${payload.id} had ${attempts.length} attempts; expected 1`
-    return { event: attempts[1]?.event ?? event, because }
+    return {
+      event: attempts[1]?.event ?? event,
+      because,
+      requirement: 'invalid-dead-lettered',
+      subject: payload.id,
+    }
   })
 }
 
@@ -102,7 +112,7 @@ function findLateRetries(run: Run): Witness[] {
       const delayMs = Math.round(retry.sentMs - (attempts[index]!.endMs ?? run.endMs))
       if (delayMs <= expectedMs + 100) return []
       const because = `retry ${index + 1} of ${id} came after ${delayMs} ms; expected a delay of about ${expectedMs} ms`
-      return { event: retry.event, because }
+      return { event: retry.event, because, requirement: 'retries-unchanged', subject: id }
     })
   })
 }
@@ -115,7 +125,12 @@ function findExtraAttempts(run: Run): Witness[] {
     const attempts = listAttempts(run, id)
     if (!findDeadLetter(run, id) || attempts.length <= maxAttempts) return []
     const because = `${id} was dead-lettered after attempt ${attempts.length}; expected at most ${maxAttempts} attempts`
-    return { event: attempts[maxAttempts]?.event, because }
+    return {
+      event: attempts[maxAttempts]?.event,
+      because,
+      requirement: 'retries-unchanged',
+      subject: id,
+    }
   })
 }
 
@@ -131,7 +146,7 @@ function findUnlimitedRetries(run: Run): Witness[] {
     if (outageMs < totalBackoffMs(run.knobs) + 500) return []
     if (deadLetters.some((deadLetter) => deadLetter.event > event)) return []
     const because = `no order was dead-lettered while ${instance} was down for ${outageMs} ms; expected a dead letter after ${run.knobs.maxAttempts} attempts`
-    return { event, because }
+    return { event, because, requirement: 'retries-unchanged' }
   })
 }
 
@@ -144,7 +159,7 @@ function findMissingDeadLetters(run: Run): Witness[] {
       ? 'the handler returned, so the broker deleted it'
       : 'the broker was still delivering it'
     const because = `${payload.id} failed ${attempts.length} times, and ${cause}; expected a dead letter`
-    return { event: ack?.event ?? attempts.at(-1)?.event, because }
+    return { event: ack?.event ?? attempts.at(-1)?.event, because, subject: payload.id }
   })
 }
 
@@ -186,8 +201,8 @@ export default [
         checks: ['shipping-is-idempotent', 'one-label-per-order'],
       },
       {
+        id: 'no-repeated-shipment',
         text: 'A message for an order that already has a parcel causes no call to the carrier, also after those faults.',
-        told: ['already shipped'],
       },
       {
         text: 'No order is lost, and `parcels` has the tracking number of each label.',
@@ -196,8 +211,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'retries-unchanged',
         text: 'The attempts, the backoff, and the dead letters stay as they are.',
-        told: ['dead-lettered', 'came after'],
       },
     ],
     hint: 'Read the request fields in `carrier.ts`. Consider what the consumer knows after a timeout, and which identifier stays the same when `support.ts` redrives an order.',
@@ -239,8 +254,8 @@ export default [
     task: 'The consumer retries an order even after the carrier has rejected its address. Change `fulfilment.ts` so that it skips those retries.',
     checklist: [
       {
+        id: 'invalid-dead-lettered',
         text: 'An order with an invalid address is dead-lettered after the first rejection.',
-        told: ['the invalid order', 'has 0 dead letters'],
       },
       {
         text: "The dead letter contains the order, the number of attempts, and the carrier's error message, so that a redrive ships it.",
@@ -302,8 +317,8 @@ export default [
     task: 'While the consumer retries a poison message, all later orders wait. Change `fulfilment.ts` so that they no longer do.',
     checklist: [
       {
+        id: 'prompt-label',
         text: 'Without faults and with up to three poison messages, every valid order gets its label within 150 ms of its request.',
-        told: ['for its label'],
       },
       {
         text: 'An order that keeps failing for any reason still gets exactly `maxAttempts` attempts, with at least the current backoff for any `retryDelayMs`.',

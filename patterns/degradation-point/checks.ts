@@ -1,5 +1,7 @@
 import { always, type CallView, compare, eventually, evidence, type Run, sometimes } from 'orrery'
 
+export const explicitSubjects = true
+
 export const getPageRequests = (run: Run) =>
   run.requests().filter(({ method }) => method === 'page')
 
@@ -48,6 +50,7 @@ export function findLowGoodput(run: Run) {
     unit: '%',
     curve: evidence.rate('Goodput', served, { fromMs: 0, untilMs: getRampEndMs(run) }).curve,
     because: `Goodput under overload was ${percent}% of the capacity. Expected at least 95%.`,
+    requirement: 'goodput',
   }
 }
 
@@ -78,6 +81,7 @@ export default [
         return {
           event: endEvent,
           because: `The dashboard reports a capacity of ${Math.round(estimate)} requests per second. The true capacity is ${Math.round(1_000 / getPageMs(sentMs))}.`,
+          highlights: [estimate],
         }
       }
       return undefined

@@ -63,6 +63,7 @@ function findDashboardProblem(run: Run): Witness | undefined {
     return {
       event,
       because: `A call to \`${method}\` ${observed}. Expected a response within 500 ms.`,
+      requirement: 'responsive-dashboard',
     }
   }
   const probe = run.calls('shop', 'page').find(({ from }) => from === 'dashboard')
@@ -70,6 +71,7 @@ function findDashboardProblem(run: Run): Witness | undefined {
     probe && {
       event: probe.event,
       because: 'The dashboard requested a page from the shop. Expected only calls to `report`.',
+      requirement: 'responsive-dashboard',
     }
   )
 }
@@ -109,6 +111,7 @@ function findWrongP95(run: Run): Witness | undefined {
       return {
         event: endEvent,
         because: `The dashboard returned a latency of ${format(result?.latencyMs)} more than 2.5 s into an outage of the shop. Expected null.`,
+        requirement: 'latency-unchanged',
       }
     }
     if (sentMs < 3_500 || isNear(outages, sentMs, endMs - sentMs, 3_000)) continue
@@ -132,6 +135,7 @@ function findWrongP95(run: Run): Witness | undefined {
     return {
       event: endEvent,
       because: `The dashboard returned a latency of ${format(latencyMs)}. Expected ${expected}.`,
+      requirement: 'latency-unchanged',
     }
   }
   return undefined
@@ -163,12 +167,14 @@ function findWrongSaturatedCapacity(run: Run): Witness | undefined {
       return {
         event: endEvent,
         because: `The capacity estimate was ${format(estimate)} before the shop was saturated. Expected null, as in the starting code.`,
+        requirement: 'capacity-unchanged',
       }
     }
     if (hasEstimate && !Number.isFinite(estimate)) {
       return {
         event: endEvent,
         because: `The capacity estimate was ${format(estimate)} at ${format(sentMs)} ms. Expected the dashboard to keep its last estimate, as in the starting code.`,
+        requirement: 'capacity-unchanged',
       }
     }
     hasEstimate = Number.isFinite(estimate)
@@ -182,6 +188,7 @@ function findWrongSaturatedCapacity(run: Run): Witness | undefined {
     return {
       event: endEvent,
       because: `The capacity estimate was ${format(estimate)} after 5 s of saturation at a constant speed. Expected ${format(capacity)} requests per second ± 10%.`,
+      requirement: 'capacity-unchanged',
     }
   }
   return undefined
@@ -199,6 +206,7 @@ function findWrongPrediction(run: Run): Witness | undefined {
       return {
         event: endEvent,
         because: `The dashboard returned a latency of ${format(predicted)} during an outage of the shop. Expected null.`,
+        requirement: 'no-prediction-in-outage',
       }
     }
     const expectedMs = (countInFlight(pages, sentMs) + 1) * getPageMs(sentMs)
@@ -211,6 +219,7 @@ function findWrongPrediction(run: Run): Witness | undefined {
     return {
       event: endEvent,
       because: `The predicted latency was ${format(predicted)} at ${format(sentMs)} ms. Expected ${format(expectedMs)} ms ± (10% + 300 ms).`,
+      requirement: 'accurate-prediction',
     }
   }
   return undefined
@@ -240,6 +249,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
       return {
         event,
         because: `A visitor waited for ${Math.ceil(latencyMs)} ms. Expected at most 500 ms.`,
+        requirement: 'timely-response',
       }
     }
     if (outcome === 'ok') continue
@@ -248,6 +258,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
       return {
         event,
         because: `The shop rejected a request with ${format(aheadMs)} ms of work ahead of it. Expected it to succeed below 200 ms.`,
+        requirement: 'admits-light-load',
       }
     }
   }
@@ -280,7 +291,7 @@ function findWrongPlateau(run: Run): Witness | undefined {
         ? 'More requests than that can arrive, but they only lengthen the queue.'
         : 'While the core has idle time, it completes fewer pages than it could.'
     const because = `The estimate was ${format(estimate)} requests per second. Expected ${format(capacity)} ± 5%. ${cause}`
-    return { event, because }
+    return { event, because, highlights: [capacity, estimate] }
   }
   const last = calls.at(-1)
   if (last?.result?.requestsPerSecond !== null) return undefined
@@ -302,19 +313,19 @@ function findWrongAdmission(run: Run): Witness | undefined {
     if (kind === 'worked') inFlight -= 1
     if (kind === 'work' && ++inFlight > limit) {
       const because = `The shop admitted a request with ${limit} others in flight. Expected a rejection, because a request counts toward the limit until its task has finished.`
-      return { event, because }
+      return { event, because, requirement: 'rejects-at-limit' }
     }
     if (kind === 'fail' && inFlight < limit) {
       const because = `The shop rejected a request with ${inFlight} others in flight. Expected it to succeed, because that is below the limit${Number.isFinite(limit) ? ` of ${limit}` : ', which is disabled'}.`
-      return { event, because }
+      return { event, because, requirement: 'admits-below-limit' }
     }
   }
   return undefined
 }
 
 const dashboardRules = {
+  id: 'responsive-dashboard',
   text: 'Both methods of the dashboard respond successfully within 500 ms, and the dashboard requests no pages.',
-  told: ['a response within 500 ms', 'requested a page'],
 }
 
 export default [
@@ -353,12 +364,12 @@ export default [
     task: "The shop admits every request, so its queue grows until all visitors time out. Make `admit` run at most `knob('maxInFlight')` tasks at a time and throw an error for the other requests.",
     checklist: [
       {
+        id: 'rejects-at-limit',
         text: 'At the limit, a request is rejected immediately, and its task never starts.',
-        told: ['Expected a rejection'],
       },
       {
+        id: 'admits-below-limit',
         text: 'Below the limit, every request is admitted. A limit of 0 admits all requests.',
-        told: ['Expected it to succeed'],
       },
     ],
     constraints: [
@@ -408,8 +419,8 @@ export default [
       'The speed changes only while the shop is reachable and serves pages.',
       dashboardRules,
       {
+        id: 'latency-unchanged',
         text: '`latency` works as before: it returns the recent P95 latency, or `null` if the shop has been idle for more than 3 s, or down or unreachable for more than 2.5 s.',
-        told: ['returned a latency'],
       },
     ],
     success: 'This is the utilization law. It estimates the capacity from normal traffic.',
@@ -481,12 +492,12 @@ export default [
     task: "The dashboard's `latency` method returns the P95 latency of recently completed pages. Make it return `{ latencyMs }` for a page request that arrives at the time of the call.",
     checklist: [
       {
+        id: 'accurate-prediction',
         text: "The prediction differs from the true latency at the shop's current speed by at most 10% plus 300 ms. That speed changes and can differ from `pageMs`.",
-        told: ['The predicted latency'],
       },
       {
+        id: 'no-prediction-in-outage',
         text: 'If the shop has been down, paused, or unreachable for more than 500 ms, `latencyMs` is `null`.',
-        told: ['during an outage'],
       },
     ],
     constraints: [
@@ -494,8 +505,8 @@ export default [
       'In the first 500 ms of an outage, and for 3 s after the run starts, an outage ends, or the speed changes, `latencyMs` can be `null` or an inaccurate number.',
       dashboardRules,
       {
+        id: 'capacity-unchanged',
         text: '`capacity` works as before: it has no estimate until the shop is saturated, and then it always returns the throughput of the most recent saturated intervals.',
-        told: ['The capacity estimate'],
       },
     ],
     success: 'The length of the queue predicts the latency before any slow request has completed.',
@@ -564,16 +575,16 @@ export default [
     task: 'The CPU time of a page now changes during a run, between about 15 and 70 ms, regardless of `pageMs`. Implement `admit`, which returns the result of its task or throws an error, so that the shop sheds load at any speed.',
     checklist: [
       {
+        id: 'goodput',
         text: 'Over the time in which the load is at least 125% of the capacity, goodput is at least 95% of the capacity.',
-        told: ['Goodput under overload'],
       },
       {
+        id: 'timely-response',
         text: 'Every visitor receives the requested page or an error within 500 ms.',
-        told: ['A visitor waited'],
       },
       {
+        id: 'admits-light-load',
         text: 'A request succeeds if the requests that are in flight when it arrives amount to less than 200 ms of CPU time.',
-        told: ['rejected a request'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const limits = { sends: 5, deliveries: 20, deadLetterAfterMs: 4_000 }
 
 const queues = ['votes', 'charges']
@@ -74,6 +76,10 @@ function describeDeadLetter(run: Run, request: CallView): string {
   return ` (dead-lettered after ${afterMs} ms, at delivery ${deliveries} of ${limits.deliveries})`
 }
 
+/** A message that is dead-lettered too early shows that the retry settings have changed. */
+const findLossRequirement = (run: Run, request: CallView): string | undefined =>
+  listDeadLetters(run, request).length > 0 ? 'retries-unchanged' : undefined
+
 /** Returns a suffix for a failure message that says how far the request's message got. */
 function describeLoss(run: Run, request: CallView): string {
   if (listEvents(run, 'accept', request).length === 0) return '. The broker never stored it'
@@ -88,6 +94,7 @@ export function findLostVotes(run: Run): Witness[] {
     .map((request) => ({
       event: request.event,
       because: `${request.payload.id} was accepted, but it has 0 ballots; expected 1${describeLoss(run, request)}`,
+      requirement: findLossRequirement(run, request),
       missing: { service: 'ledger', table: 'ballots', column: 'id', value: request.payload.id },
     }))
 }
@@ -106,6 +113,7 @@ function findDuplicates(run: Run, queue: string, ids: string[], effects: string)
     return {
       event: deliveries.at(-1)?.event,
       because: `${id} has ${count} ${effects}; expected 1. ${cause}`,
+      subject: id,
     }
   })
 }
@@ -128,7 +136,12 @@ export function findLostCharges(run: Run): Witness[] {
     const suffix = describeLoss(run, request)
     const payments = listPayments(run).filter(({ reference }) => reference === id)
     if (payments.length === 0)
-      return { event, because: `${id} was accepted, but it has 0 payments; expected 1${suffix}` }
+      return {
+        event,
+        because: `${id} was accepted, but it has 0 payments; expected 1${suffix}`,
+        requirement: findLossRequirement(run, request),
+        subject: id,
+      }
     const rows = run.table('billing', 'charges').filter((row) => row.id === id)
     if (rows.length === 1 && payments.some((payment) => payment.id === rows[0].payment_id))
       return []
@@ -136,6 +149,8 @@ export function findLostCharges(run: Run): Witness[] {
     return {
       event,
       because: `the payment_id of ${id} is ${actual}; expected ${payments[0]?.id}${suffix}`,
+      requirement: 'charge-recorded',
+      subject: [id, payments[0]?.id],
     }
   })
 }
@@ -180,7 +195,7 @@ function findNeedlessCalls(run: Run): Witness[] {
     const call = listProviderCalls(run, id).find(({ event }) => event > Math.max(...ends))
     if (call === undefined) return []
     const because = `${id} reached the provider after it was acknowledged; expected no further call`
-    return { event: call.event, because }
+    return { event: call.event, because, subject: id }
   })
 }
 
@@ -201,6 +216,7 @@ function findExcessiveRetries(run: Run): Witness[] {
       .map(([name, actual, limit]) => ({
         event: request.event,
         because: `the number of ${name} for ${id} is ${actual}; expected at most ${limit}`,
+        subject: id,
       }))
   })
 }
@@ -211,10 +227,18 @@ function findIncorrectResponses(run: Run): Witness[] {
     const { id } = payload
     if (result?.accepted !== id) {
       const response = JSON.stringify(result) ?? 'empty'
-      return { event, because: `the response was ${response}; expected {"accepted":"${id}"}` }
+      return {
+        event,
+        because: `the response was ${response}; expected {"accepted":"${id}"}`,
+        subject: id,
+      }
     }
     if (listCopies(run.published(`${method}s`), id).some((copy) => copy.event < event)) return []
-    return { event, because: `${id} was accepted before the broker stored it; expected after` }
+    return {
+      event,
+      because: `${id} was accepted before the broker stored it; expected after`,
+      subject: id,
+    }
   })
 }
 
@@ -293,6 +317,7 @@ export default [
         .map(({ event, id, payload }) => ({
           event,
           because: `a message has the ID ${id}; expected the request's ID, ${payload?.id}`,
+          subject: [payload?.id, id],
         })),
     { id: 'stable-message-ids', role: 'invariant' },
   ),

@@ -39,40 +39,66 @@ const hasConfirmedId = (run: Run, { method, payload, endEvent = Infinity }: Call
     .some((other) => listEvents(run, 'confirm', other).some(({ event }) => event < endEvent))
 
 /** Returns a description of the first retry rule that the sender broke for a request. */
-function describeRetryError(run: Run, request: CallView): string | undefined {
+function describeRetryError(run: Run, request: CallView): Witness | undefined {
   const sends = listEvents(run, 'publish', request)
   const failures = listEvents(run, 'reject', request)
   const isConfirmed = listEvents(run, 'confirm', request).length > 0
   const responseMs = measureResponseMs(run, request)
   if (sends.length > limits.sends)
-    return `was sent ${sends.length} times; expected at most ${limits.sends}`
+    return {
+      because: `was sent ${sends.length} times; expected at most ${limits.sends}`,
+      requirement: 'bounded-attempts',
+    }
   if (responseMs > retryLimits.responseMs)
-    return `waited ${responseMs} ms for a response; expected at most ${retryLimits.responseMs} ms`
+    return {
+      because: `waited ${responseMs} ms for a response; expected at most ${retryLimits.responseMs} ms`,
+      requirement: 'bounded-attempts',
+    }
   if (request.outcome === 'ok' && !hasConfirmedId(run, request))
-    return 'was accepted with 0 confirmations; expected an error'
+    return { because: 'was accepted with 0 confirmations; expected an error' }
   for (const [index, send] of sends.entries()) {
     const failure = failures.find(({ value }) => value === send.event)
     const waitedMs = Math.round((failure?.atMs ?? 0) - send.atMs)
     if (failure?.payload.code === 'timeout' && waitedMs !== run.knobs.confirmMs)
-      return `timed out after ${waitedMs} ms; expected ${run.knobs.confirmMs} ms`
+      return {
+        because: `timed out after ${waitedMs} ms; expected ${run.knobs.confirmMs} ms`,
+        requirement: 'attempt-timeout',
+      }
     const next = sends[index + 1]
     if (next === undefined) break
-    if (failure === undefined) return 'was sent again without a failure; expected no retry'
+    if (failure === undefined)
+      return {
+        because: 'was sent again without a failure; expected no retry',
+        requirement: 'pauses-before-retry',
+      }
     const pauseMs = Math.round(next.atMs - failure.atMs)
     if (pauseMs < retryLimits.minPauseMs)
-      return `was retried after ${pauseMs} ms; expected a pause of at least ${retryLimits.minPauseMs} ms`
+      return {
+        because: `was retried after ${pauseMs} ms; expected a pause of at least ${retryLimits.minPauseMs} ms`,
+        requirement: 'pauses-before-retry',
+      }
   }
   if (request.outcome !== 'failed') return undefined
-  if (isConfirmed) return 'failed although the broker confirmed it; expected a success'
+  if (isConfirmed) return { because: 'failed although the broker confirmed it; expected a success' }
   const triedMs = Math.round((failures.at(-1)?.atMs ?? 0) - (sends[0]?.atMs ?? 0))
   if (triedMs >= retryLimits.minTotalMs) return undefined
-  return `failed after trying for ${triedMs} ms; expected at least ${retryLimits.minTotalMs} ms`
+  return {
+    because: `failed after trying for ${triedMs} ms; expected at least ${retryLimits.minTotalMs} ms`,
+    requirement: 'keeps-trying',
+  }
 }
 
 function findRetryErrors(run: Run): Witness[] {
   return run.requests().flatMap((request) => {
     const error = describeRetryError(run, request)
-    return error ? { event: request.event, because: `${request.payload.id} ${error}` } : []
+    return error
+      ? {
+          ...error,
+          event: request.event,
+          because: `${request.payload.id} ${error.because}`,
+          subject: request.payload.id,
+        }
+      : []
   })
 }
 
@@ -82,7 +108,12 @@ function findExtraCalls(run: Run): Witness[] {
     const actual = calls.filter((call) => call.request === request).length
     const limit = run.deliveries('charges').filter((copy) => copy.request === request).length
     if (actual <= limit) return []
-    return { event, because: `${payload.id} caused ${actual} calls; expected at most ${limit}` }
+    return {
+      event,
+      because: `${payload.id} caused ${actual} calls; expected at most ${limit}`,
+      requirement: 'retries-unchanged',
+      subject: payload.id,
+    }
   })
 }
 
@@ -107,6 +138,8 @@ function findDeadLetterErrors(run: Run): Witness[] {
       return {
         event,
         because: `${id} was dead-lettered without an outage; expected an acknowledgment`,
+        requirement: 'copies-acknowledged',
+        subject: id,
       }
     // The deliveries of several copies interleave, so only a single copy can be timed.
     if (listEvents(run, 'publish', request).length > 1) return []
@@ -115,6 +148,8 @@ function findDeadLetterErrors(run: Run): Witness[] {
     return {
       event,
       because: `${id} was redelivered after ${delayMs} ms; expected ${redelivery.delayMs} ms`,
+      requirement: 'retries-unchanged',
+      subject: id,
     }
   })
 }
@@ -127,11 +162,15 @@ function findReceiptErrors(run: Run): Witness[] {
       return {
         event,
         because: `${payload?.id} has a receipt but no ballot; expected a receipt only after the commit`,
+        requirement: 'no-false-receipt',
+        subject: payload?.id,
       }
     if (id === payload.id) return []
     return {
       event,
       because: `the receipt for ${payload.id} has the message ID ${id}; expected the ID of the vote`,
+      requirement: 'receipt-message-id',
+      subject: payload.id,
     }
   })
   const missing = counted
@@ -145,6 +184,8 @@ function findReceiptErrors(run: Run): Witness[] {
       return {
         event: deliveries.at(-1)?.event,
         because: `${id} was counted, but it has 0 receipts; expected at least 1${cause}`,
+        requirement: 'receipt-sent',
+        subject: id,
       }
     })
   return [...invalid, ...missing]
@@ -201,12 +242,12 @@ export default [
     ],
     constraints: [
       {
+        id: 'copies-acknowledged',
         text: 'The ledger acknowledges copies of a counted vote.',
-        told: ['expected an acknowledgment'],
       },
       {
+        id: 'retries-unchanged',
         text: '`maxAttempts` and `retryDelayMs` stay the same, so that a vote that keeps failing is dead-lettered.',
-        told: ['was redelivered after', 'dead-lettered after'],
       },
     ],
     success: 'This is an idempotent consumer.',
@@ -267,12 +308,12 @@ export default [
         checks: ['data-matches-requests'],
       },
       {
+        id: 'charge-recorded',
         text: 'Each charge has one row in `charges`, with its `id` and `payment_id`.',
-        told: ['the payment_id of'],
       },
       {
+        id: 'retries-unchanged',
         text: 'Billing keeps `maxAttempts` and `retryDelayMs` and calls the provider at most once per delivery, so that a charge that keeps failing is dead-lettered.',
-        told: ['was redelivered after', 'calls; expected at most', 'dead-lettered after'],
       },
     ],
     success:
@@ -336,16 +377,16 @@ export default [
     task: 'The sender retries immediately and without a limit, so an outage floods the broker and leaves clients waiting. Change `sender.ts` so that it gives up in time.',
     checklist: [
       {
+        id: 'bounded-attempts',
         text: 'The sender sends each request at most 5 times and responds within 3 s.',
-        told: ['times; expected at most', 'for a response'],
       },
       {
+        id: 'pauses-before-retry',
         text: 'It retries only after an attempt has failed, and it pauses for at least 25 ms first.',
-        told: ['without a failure', 'expected a pause'],
       },
       {
+        id: 'keeps-trying',
         text: 'It keeps trying for at least 700 ms from the first attempt.',
-        told: ['after trying for'],
       },
       {
         text: 'It returns `{ accepted: id }` if the broker confirms the message, and it throws an error otherwise.',
@@ -355,8 +396,8 @@ export default [
     constraints: [
       { text: 'Every attempt uses the same message ID.', checks: ['stable-message-ids'] },
       {
+        id: 'attempt-timeout',
         text: 'Every attempt waits for `confirmMs`, which is at most 200 ms in the tests.',
-        told: ['timed out after'],
       },
     ],
     success: 'The retries are now bounded, and the client learns when they have failed.',
@@ -415,13 +456,13 @@ export default [
     task: 'Voters want to know that their vote counted. Change `ledger.ts` so that it puts a receipt, `{ id }`, in the queue `receipts` for each vote. A receipt may be repeated.',
     checklist: [
       {
+        id: 'receipt-sent',
         text: 'Every counted vote has at least one receipt, even if the ledger crashes or a message is lost.',
-        told: ['0 receipts'],
       },
-      { text: 'A vote that was not counted has no receipt.', told: ['no ballot'] },
+      { id: 'no-false-receipt', text: 'A vote that was not counted has no receipt.' },
       {
+        id: 'receipt-message-id',
         text: 'The message ID of a receipt is the ID of its vote, so that a consumer can deduplicate it.',
-        told: ['has the message ID'],
       },
     ],
     constraints: [

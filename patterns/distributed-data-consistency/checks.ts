@@ -1,5 +1,7 @@
 import { always, compare, eventually, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Customer {
   id: number
   mobile: string
@@ -33,6 +35,7 @@ export function findStaleCopies(run: Run): Witness[] {
       return {
         event: listUpdates(run, service).findLast(({ payload }) => payload?.id === id)?.event,
         because: `${service} has ${copy ?? 'no number'} for customer ${id}, but the current number is ${mobile}.`,
+        subject: [`customer ${id}`, copy, mobile],
       }
     })
   })
@@ -67,6 +70,7 @@ function findMisreportedChanges(run: Run): Witness[] {
     return {
       event: endEvent,
       because: `${payload.mobile} was acknowledged as version ${version} of customer ${payload.id}, but it was not stored as that version.`,
+      subject: [`customer ${payload.id}`, payload.mobile],
     }
   })
 }
@@ -79,7 +83,13 @@ export function findMisdirectedTexts(run: Run, method: string): Witness[] {
     )?.payload.mobile
     if (!result?.sentTo || current === undefined || result.sentTo === current) return []
     const because = `${method} texted ${result?.sentTo}; expected the current number, ${current}, or no text.`
-    return { event: endEvent, because }
+    return {
+      event: endEvent,
+      because,
+      requirement: 'code-to-current-number',
+      subject: [result?.sentTo, current],
+      highlights: [method],
+    }
   })
 }
 
@@ -89,9 +99,10 @@ export function findDelayedReminders(run: Run): Witness[] {
       return {
         event,
         because: 'A reminder was not sent; expected it even while customers is down.',
+        requirement: 'prompt-reminder',
       }
     const because = `A reminder took ${Math.ceil(waitedMs)} ms; expected at most 50 ms.`
-    return waitedMs > 50 ? { event, because } : []
+    return waitedMs > 50 ? { event, because, requirement: 'prompt-reminder' } : []
   })
 }
 
@@ -139,7 +150,7 @@ export default [
           )
           if (isReceived) return []
           const because = `${service} did not receive the change of customer ${payload.id} within 250 ms.`
-          return { event, because }
+          return { event, because, subject: `customer ${payload.id}` }
         })
       })
     },
@@ -164,6 +175,7 @@ export default [
       listImbalances(run).map(({ customer, missing }) => ({
         event: run.requests().find(({ payload }) => payload.customer === customer)?.endEvent,
         because: `The savings minus the debt of customer ${customer} are ${700 - missing} instead of 700.`,
+        subject: `customer ${customer}`,
       })),
     { id: 'money-conserved', role: 'invariant', scenarios: ['bill-payment'] },
   ),
@@ -182,6 +194,7 @@ export default [
         return {
           event: endEvent,
           because: `${payload.id} is ${payment?.status ?? 'missing'} with a debt of ${card.debt}, but it should be ${status} with a debt of ${debt}.`,
+          subject: payload.id,
         }
       }),
     { id: 'payments-settled', role: 'invariant', scenarios: ['bill-payment'] },
@@ -196,7 +209,7 @@ export default [
           .filter((attempt) => attempt.payload.id === payload.id)
         if (attempts.length <= 8) return []
         const because = `${payload.id} was attempted ${attempts.length} times, but the limit is 8.`
-        return { event: attempts[8]?.event, because }
+        return { event: attempts[8]?.event, because, subject: payload.id }
       }),
     { id: 'bounded-attempts', role: 'invariant', scenarios: ['bill-payment', 'retries-exhausted'] },
   ),

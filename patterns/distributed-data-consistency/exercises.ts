@@ -51,7 +51,7 @@ function findLateRepairs(run: Run): Witness[] {
       )
       if (isOnTime) return []
       const because = `${service} still lacked the change of customer ${payload.id} 1 s after all services and databases were available.`
-      return { event, because }
+      return { event, because, subject: `customer ${payload.id}` }
     })
   })
 }
@@ -66,7 +66,11 @@ function checkExportCalls(run: Run): Witness[] {
     const count = (counts.get(key) ?? 0) + 1
     if (count > 6)
       return [
-        { event, because: `${from} called listCustomers a seventh time, but the limit is 6.` },
+        {
+          event,
+          because: `${from} called listCustomers a seventh time, but the limit is 6.`,
+          requirement: 'few-reloads',
+        },
       ]
     counts.set(key, count)
   }
@@ -81,6 +85,7 @@ function findUnpublishedChanges(run: Run): Witness[] {
     return {
       event: listAcknowledgedChanges(run).findLast(({ payload }) => payload.id === id)?.endEvent,
       because: `The relay recorded version ${version} of customer ${id} as published, although the broker never stored that event, so the copies stay stale.`,
+      subject: `customer ${id}`,
     }
   })
 }
@@ -89,7 +94,11 @@ function findTextsWithoutNumber(run: Run): Witness[] {
   return run.calls('cards').flatMap(({ method, result, endEvent }) => {
     if (!result?.sentTo || /^555-/.test(result?.sentTo)) return []
     const because = `${method} texted ${result?.sentTo}; expected a phone number. Is an \`await\` missing?`
-    return { event: endEvent, because }
+    return {
+      event: endEvent,
+      because,
+      requirement: method === 'sendCode' ? 'code-to-current-number' : 'prompt-reminder',
+    }
   })
 }
 
@@ -103,6 +112,7 @@ function findUnsentCodes(run: Run): Witness[] {
       event: lastEvent,
       because:
         'sendCode reported no text while customers was running; expected the result of `sendText`.',
+      requirement: 'code-to-current-number',
     }))
 }
 
@@ -114,10 +124,10 @@ export default [
     title: 'Choose the source for each text',
     task: 'Both handlers ask the owner and fall back to the copy. That suits neither of them. Change how each finds the number.',
     checklist: [
-      { text: 'A security code never goes to an old number.', told: ['sendCode'] },
+      { id: 'code-to-current-number', text: 'A security code never goes to an old number.' },
       {
+        id: 'prompt-reminder',
         text: 'Every reminder is sent within 50 ms, even if the customer service is down or hangs.',
-        told: ['A reminder', 'sendReminder'],
       },
     ],
     constraints: ['A request for a code may fail only while the customer service is unavailable.'],
@@ -229,7 +239,7 @@ export default [
         text: 'A healthy subscriber receives each change within 250 ms, even while another one is paused.',
         checks: ['service-up-hears-change'],
       },
-      { text: 'A run makes at most 200 calls to `customerChanged`.', told: ['the limit is 200'] },
+      { id: 'few-notifications', text: 'A run makes at most 200 calls to `customerChanged`.' },
     ],
     constraints: [
       {
@@ -254,7 +264,10 @@ export default [
       (run) => {
         const count = countUpdateCalls(run)
         if (count <= 200) return [...findStaleCopies(run), ...findLateRepairs(run)]
-        return { because: `customers made ${count} calls, but the limit is 200.` }
+        return {
+          because: `customers made ${count} calls, but the limit is 200.`,
+          requirement: 'few-notifications',
+        }
       },
       { role: 'invariant' },
     ),
@@ -330,8 +343,8 @@ export default [
         checks: ['service-up-hears-change'],
       },
       {
+        id: 'few-reloads',
         text: 'Each instance calls `listCustomers` at most six times after it starts.',
-        told: ['a seventh time'],
       },
     ],
     constraints: ['The copy is compared when the run ends at 3.2 s.'],

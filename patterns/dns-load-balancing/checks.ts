@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const formatSeconds = (ms: number) => `${(ms / 1_000).toFixed(2)} s`
 export const getPages = (run: Run) => run.requests().filter(({ method }) => method === 'open')
 export const hasFailed = ({ outcome }: CallView) => outcome !== 'ok' && outcome !== 'pending'
@@ -32,6 +34,8 @@ export function describeFailedPage(run: Run, page: CallView): Witness {
   return {
     event: page.endEvent,
     because: `A page request from network ${page.payload.client.network} failed. ${cause}. Expected a page.`,
+    requirement: 'move-without-failures',
+    subject: [`network ${page.payload.client.network}`, attempt?.to],
   }
 }
 
@@ -85,8 +89,11 @@ export default [
     (run) => {
       const page = getPages(run).find(hasFailed)
       if (!page) return undefined
-      const { event, because } = describeFailedPage(run, page)
-      return { event, because: `${because} Failed requests: ${countFailedPages(run)}.` }
+      const witness = describeFailedPage(run, page)
+      return {
+        ...witness,
+        because: `${witness.because} Failed requests: ${countFailedPages(run)}.`,
+      }
     },
     { id: 'no-failed-pages', role: 'invariant' },
   ),
@@ -104,6 +111,7 @@ export default [
           return {
             event: endEvent,
             because: `The visitor received ${JSON.stringify(result)}. Expected a server's unchanged response for ${payload.path}.`,
+            subject: payload.path,
           }
       }
       return undefined
@@ -126,6 +134,8 @@ export default [
           return {
             event: call.event,
             because: `${call.to} was used ${formatSeconds(lateMs)} after its record was removed. Expected at most ${formatSeconds(limitMs)}.`,
+            requirement: 'expired-answer-renewed',
+            subject: call.to,
           }
       }
       return undefined

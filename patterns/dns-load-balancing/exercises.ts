@@ -38,6 +38,8 @@ function findExtraQuery(run: Run): Witness | undefined {
     return {
       event,
       because: `The browser queried DNS for network ${payload?.network}, which ${page ? 'had a valid cached answer' : 'has no visitors'}. Expected DNS queries only from \`resolve\`, on a cache miss.`,
+      requirement: ['uses-resolved-addresses', 'valid-answer-reused'],
+      subject: `network ${payload?.network}`,
     }
   }
   return undefined
@@ -63,6 +65,7 @@ function findFailoverProblem(run: Run): Witness | undefined {
       return {
         event: page.event,
         because: `A page request waited for ${formatSeconds(endMs - sentMs)}. Expected a page or an error within 2 s.`,
+        requirement: 'timely-response',
       }
     const attempts = attemptsByPath.get(page.payload.path) ?? []
     const getListed = (event: number): string[] =>
@@ -72,16 +75,24 @@ function findFailoverProblem(run: Run): Witness | undefined {
       const { to, event } = attempt
       const previous = attempts[index - 1]
       if (!listed.includes(to) && !getListed(event).includes(to))
-        return { event, because: `The browser called ${to}. Expected one of [${listed}].` }
+        return {
+          event,
+          because: `The browser called ${to}. Expected one of [${listed}].`,
+          requirement: 'uses-resolved-addresses',
+        }
       if (!previous && to !== listed[0] && !failedRecently(listed[0]!, attempt.sentMs))
         return {
           event,
           because: `The browser started with ${to}. Expected the first address, ${listed[0]}.`,
+          requirement: 'first-address-first',
+          subject: [to, listed[0]],
         }
       if (previous && !isExhausted(previous, attempt.sentMs))
         return {
           event,
           because: `The browser called ${to} ${formatSeconds(attempt.sentMs - previous.sentMs)} after ${previous.to}. Expected it to wait for an error or for 300 ms.`,
+          requirement: 'waits-before-next-address',
+          subject: [previous.to, to],
         }
     }
     if (!hasFailed(page)) continue
@@ -92,6 +103,8 @@ function findFailoverProblem(run: Run): Witness | undefined {
       return {
         event: page.endEvent,
         because: `A page request failed although ${untried.join(' and ')} had not failed it. Expected the browser to try every address.`,
+        requirement: 'tries-every-address',
+        subject: untried,
       }
   }
   return undefined
@@ -106,11 +119,13 @@ function findRemoveProblem(run: Run, remove: CallView): Witness | undefined {
     return {
       event: stop.event,
       because: `${stop.instance} was stopped. Expected \`remove\` to change only the DNS record.`,
+      requirement: 'remove-unchanged',
     }
   if (hasDnsCrashed(run) || (remove.outcome === 'ok' && remove.latencyMs! <= 500)) return undefined
   return {
     event: remove.event,
     because: `\`remove\` ended as ${remove.outcome} after ${formatSeconds((remove.endMs ?? run.endMs) - remove.sentMs)}. Expected it to succeed without waiting.`,
+    requirement: 'remove-unchanged',
   }
 }
 
@@ -124,7 +139,11 @@ function findMoveProblem(run: Run): Witness | undefined {
   const { from } = move.payload
   const other = run.events('stop').find(({ instance }) => instance !== from)
   if (other)
-    return { event: other.event, because: `${other.instance} stopped. Expected only ${from}.` }
+    return {
+      event: other.event,
+      because: `${other.instance} stopped. Expected only ${from}.`,
+      requirement: 'move-completes',
+    }
   const [stop] = run.events('stop')
   const [change] = getChanges(run)
   const expiryMs = (change?.endMs ?? Infinity) + run.knobs.ttlMs
@@ -134,21 +153,27 @@ function findMoveProblem(run: Run): Witness | undefined {
       because: change
         ? `${from} stopped ${formatSeconds(stop.atMs - change.endMs!)} after the DNS change. Expected it to run while a cached answer could be valid, for ${formatSeconds(run.knobs.ttlMs)}.`
         : `${from} stopped without a confirmed DNS change. Expected it to keep running.`,
+      requirement: 'old-server-stays',
     }
   if (move.outcome === 'ok' && !(stop && stop.event < move.endEvent))
     return {
       event: move.endEvent,
       because: `\`move\` succeeded while ${from} was running. Expected it to have stopped.`,
+      requirement: 'move-completes',
     }
   // The deadlines do not apply if a dependency of the command is unavailable.
   if (run.events('crash').length + run.events('partition').length > 0) return undefined
   if (run.events('pause').some(({ instance }) => instance === 'dns')) return undefined
   if (!stop || !change || move.outcome !== 'ok')
-    return { because: `\`move\` ended as ${move.outcome}. Expected it to stop ${from} in time.` }
+    return {
+      because: `\`move\` ended as ${move.outcome}. Expected it to stop ${from} in time.`,
+      requirement: 'old-server-stops',
+    }
   if (change.endMs! - move.sentMs > 500)
     return {
       event: change.event,
       because: `The record changed after ${formatSeconds(change.endMs! - move.sentMs)}. Expected at most 0.5 s.`,
+      requirement: 'move-completes',
     }
   const lastMs = run.calls('server', 'get').findLast(({ to }) => to === from)?.startedMs ?? 0
   const idleMs = stop.atMs - Math.max(expiryMs, lastMs)
@@ -156,6 +181,7 @@ function findMoveProblem(run: Run): Witness | undefined {
   return {
     event: stop.event,
     because: `${from} ran for ${formatSeconds(idleMs)} after it was no longer needed. Expected at most 3 s.`,
+    requirement: 'old-server-stops',
   }
 }
 
@@ -215,14 +241,16 @@ function findAnswerProblem(run: Run): Witness | undefined {
       continue
     }
     const listed: string[] = result?.addresses ?? []
-    const report = (expected: string) => ({
+    const report = (expected: string, requirement?: string) => ({
       event: endEvent < 0 ? event : endEvent,
       because: `The DNS answer at ${formatSeconds(atMs)} is [${listed.join(', ')}] (${outcome}). Expected ${expected}.`,
+      requirement,
+      subject: listed,
     })
-    if (listed.length === 0) return report('at least one address')
+    if (listed.length === 0) return report('at least one address', 'answer-not-empty')
     if (!hasNoBalancer(run) && payload.name === 'shop.example') {
       if (String(listed.toSorted()) === 'balancer#1,balancer#2') continue
-      return report('the public name to list the load balancers')
+      return report('the public name to list the load balancers', 'lists-load-balancers')
     }
     const isChanged = change && atMs >= change.startedMs!
     const kept = initialRecords.filter((name) => !isChanged || name !== change.payload.address)
@@ -230,7 +258,11 @@ function findAnswerProblem(run: Run): Witness | undefined {
     const known = isChanged && atMs > change.endMs! + detectionMs ? [...kept, ...added] : kept
     const allowed = [...(isChanged && atMs > change.endMs! ? kept : initialRecords), ...added]
     const unknown = listed.find((name) => !allowed.includes(name))
-    if (unknown) return report(`it to omit ${unknown}, which is not a configured record`)
+    if (unknown)
+      return report(
+        `it to omit ${unknown}, which is not a configured record`,
+        'lists-healthy-servers',
+      )
     const down = during
       .filter(({ fromMs, untilMs }) => atMs > fromMs + detectionMs && atMs < untilMs)
       .map(({ instance }) => instance)
@@ -238,16 +270,20 @@ function findAnswerProblem(run: Run): Witness | undefined {
     const healthy = known.filter((name) => !during.some(({ instance }) => instance === name))
     const required = isAllDown ? known : healthy
     const missing = required.find((name) => !listed.includes(name))
-    if (missing && atMs > detectionMs) return report(`it to list ${missing}`)
+    if (missing && atMs > detectionMs)
+      return report(`it to list ${missing}`, 'lists-healthy-servers')
     const unhealthy = listed.find((name) => down.includes(name))
     if (unhealthy && healthy.length > 0)
-      return report(`it to omit ${unhealthy}, which has been unavailable for more than 1 s`)
+      return report(
+        `it to omit ${unhealthy}, which has been unavailable for more than 1 s`,
+        'omits-failed-server',
+      )
     // With load balancers, queries for two names can share one rotation counter.
     if (!hasNoBalancer(run)) continue
     if (String(recent[0]?.toSorted()) !== String(listed.toSorted())) recent = []
     recent = [...recent, listed].slice(-listed.length)
     if (new Set(recent.map(([first]) => first)).size < recent.length)
-      return report('the addresses to rotate, so that each one is first in turn')
+      return report('the addresses to rotate, so that each one is first in turn', 'answers-rotate')
   }
   return undefined
 }
@@ -258,6 +294,7 @@ function findHealthCheckProblem(run: Run): Witness | undefined {
     return {
       event: rejected.endEvent,
       because: `\`replace\` failed with "${rejected.error}". Expected it to change the record.`,
+      requirement: 'replace-unchanged',
     }
   const problem = findAnswerProblem(run)
   if (problem) return problem
@@ -266,15 +303,20 @@ function findHealthCheckProblem(run: Run): Witness | undefined {
     return {
       event: latest.page.endEvent,
       because: `A page request failed ${formatSeconds(latest.afterMs)} after an outage began. Expected no failures after 2 s.`,
+      requirement: 'fails-over',
     }
   if (measureQueryRate(run) > maxQueryRate)
     return {
       because: `The browsers sent ${measureQueryRate(run)} DNS queries per second. Expected at most ${maxQueryRate}.`,
+      requirement: 'query-rate',
     }
   const calls = [...run.calls('server', 'status'), ...run.calls('server', 'get')]
   const rate = toRate(run, calls.filter(({ from }) => from === 'dns').length)
   if (rate <= maxCheckRate) return undefined
-  return { because: `DNS sent ${rate} health checks per second. Expected at most ${maxCheckRate}.` }
+  return {
+    because: `DNS sent ${rate} health checks per second. Expected at most ${maxCheckRate}.`,
+    requirement: 'query-rate',
+  }
 }
 
 const affectsLaterCommands =
@@ -291,6 +333,8 @@ function findExpiredAnswer(run: Run): Witness | undefined {
     return {
       event: attempt.event,
       because: `Network ${page.payload.client.network} used an answer that had expired: it was ${formatSeconds(page.sentMs - answer.sentMs)} old, and its TTL is ${formatSeconds(answer.result.ttlMs)}. Expected a new DNS query.`,
+      requirement: 'expired-answer-renewed',
+      subject: `network ${page.payload.client.network}`,
     }
   }
   return undefined
@@ -305,11 +349,11 @@ export default [
     task: 'This resolver keeps its first answer forever, so browsers never learn that an address was removed. Fix `resolve`.',
     checklist: [
       {
+        id: 'expired-answer-renewed',
         text: 'An expired answer leads to a new query.',
         checks: ['ttl-is-honored', 'ttl-bounds-staleness'],
-        told: ['had expired', 'after its record was removed'],
       },
-      { text: 'A valid answer is reused without a query.', told: ['valid cached answer'] },
+      { id: 'valid-answer-reused', text: 'A valid answer is reused without a query.' },
     ],
     hint: '`expiresMs` is a point in time, whereas the TTL is a duration.',
     success: 'A change to the records now reaches every network within one TTL.',
@@ -335,27 +379,27 @@ export default [
     task: 'A page request fails if its server is down, although the DNS answer lists other addresses. Change `browser.ts` so that it uses them when any number of servers crash or stop responding.',
     checklist: [
       {
+        id: 'tries-every-address',
         text: '`open` fails only after it has tried every address in the answer.',
-        told: ['try every address'],
       },
       {
+        id: 'timely-response',
         text: 'Every request ends within 2 s. An answer has at most three addresses.',
-        told: ['within 2 s'],
       },
       {
+        id: 'waits-before-next-address',
         text: 'The browser makes another attempt only after the previous one has returned an error or has gone unanswered for at least 300 ms.',
-        told: ['for 300 ms'],
       },
     ],
     constraints: [
       { text: '`open` returns a server’s response unchanged.', checks: ['correct-pages'] },
       {
+        id: 'uses-resolved-addresses',
         text: 'The browser calls only addresses from `resolve` and sends no DNS queries itself.',
-        told: ['Expected one of', 'DNS queries'],
       },
       {
+        id: 'first-address-first',
         text: 'It starts with the first address, unless that address has failed in the last 3 s.',
-        told: ['the first address'],
       },
     ],
     success:
@@ -404,25 +448,25 @@ export default [
     task: '`move` stops the old server as soon as its DNS record is replaced, and the browsers do not fail over. Change `admin.ts` so that the old server runs until no client needs it.',
     checklist: [
       {
+        id: 'move-without-failures',
         text: 'The move causes no page request to fail. Some clients ignore the TTL for a time that you cannot predict, but they send a request at least once per second.',
-        told: ['Expected a page'],
       },
       {
+        id: 'old-server-stays',
         text: 'The old server runs for as long as an idle client that honors the TTL (the parameter `ttlMs`) could still have its address.',
-        told: ['could be valid', 'without a confirmed DNS change'],
       },
       {
+        id: 'old-server-stops',
         text: 'It stops within 3 s after its last page request or the end of that period, whichever is later.',
-        told: ['at most 3 s', 'in time'],
       },
     ],
     constraints: [
       {
+        id: 'move-completes',
         text: '`move` replaces the record within 500 ms, stops only the old server, and succeeds only after that server has stopped.',
-        told: ['at most 0.5 s', 'Expected only', 'to have stopped'],
       },
       'If the DNS server or a web server is unavailable, `move` may retry or fail, and the deadlines do not apply. The first two requirements still do.',
-      { text: '`remove` keeps working as it does now.', told: ['`remove`'] },
+      { id: 'remove-unchanged', text: '`remove` keeps working as it does now.' },
       'The operator sends one command per run.',
     ],
     success: 'The old server now drains before it stops.',
@@ -484,38 +528,38 @@ export default [
     task: 'The browsers do not fail over, and DNS lists each server throughout its outage. Change `dns.ts` so that it directs clients to working servers.',
     checklist: [
       {
+        id: 'omits-failed-server',
         text: 'Within 1 s, answers omit a server that has crashed or stopped responding.',
-        told: ['has been unavailable'],
       },
       {
+        id: 'lists-healthy-servers',
         text: 'Within 1 s after a server recovers or the operator adds it, answers list it. They list all other configured records and no other addresses.',
-        told: ['it to list', 'not a configured'],
       },
       {
+        id: 'answer-not-empty',
         text: 'An answer is never empty. If every server has been unreachable for 1 s, it lists all configured records.',
-        told: ['at least one address'],
       },
       {
+        id: 'fails-over',
         text: 'As long as another server is available, no page request that is sent more than 2 s after the start of an outage fails because of that outage.',
-        told: ['no failures after 2 s'],
       },
       {
+        id: 'query-rate',
         text: 'Averaged over a run, the browsers send at most 12 queries per second, and the DNS server sends at most 20 calls per second to the servers.',
-        told: ['per second'],
       },
     ],
     constraints: [
       {
+        id: 'answers-rotate',
         text: 'Answers keep their shape and still rotate, so that each listed address is first in turn.',
-        told: ['to rotate'],
       },
       {
+        id: 'replace-unchanged',
         text: '`replace` keeps working. In some scenarios, the operator changes one record per run.',
-        told: ['change the record'],
       },
       {
+        id: 'lists-load-balancers',
         text: 'If the parameter `front` is `balancer`, the public name still lists the load balancers instead of the servers.',
-        told: ['the load balancers'],
       },
     ],
     success: 'This is DNS failover. Errors now end after the detection time plus the TTL.',

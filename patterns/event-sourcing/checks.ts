@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import { runStartMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 export interface EventRow {
   position: number
   id: string
@@ -100,11 +102,24 @@ export function findWrongRefusals(
       (other) => describeCommand(other) === command && other.endMs! < sentMs,
     )
     if (wasAccepted)
-      return { event, because: `a repetition of ${command} was refused; expected the first result` }
+      return {
+        event,
+        because: `a repetition of ${command} was refused; expected the first result`,
+        requirement: ['repeat-is-idempotent', 'responses-unchanged'],
+        subject: payload.entity,
+      }
     const isJustified = listHistories(run, payload.entity, sentMs, endMs!).some(
       (history) => mustRefuse(request, history) || extraRule?.(request, history),
     )
-    return isJustified ? [] : { event, because: `${command} was refused; expected it to succeed` }
+    return isJustified
+      ? []
+      : {
+          event,
+          because: `${command} was refused; expected it to succeed`,
+          requirement: ['refuses-only-invalid', 'commands-succeed'],
+          highlights: [payload.version && `version ${payload.version}`],
+          subject: payload.entity,
+        }
   })
 }
 
@@ -114,11 +129,16 @@ export function findUnrecordedCommands(run: Run): Witness[] {
     const row = readStream(run, payload.entity).find(({ version }) => version === result?.version)
     if (row && reusesId(request, row)) {
       const because = `${describeCommand(request)} was accepted with the ID of another command; expected a refusal`
-      return { event, because }
+      return {
+        event,
+        because,
+        requirement: ['refuses-only-invalid', 'responses-unchanged'],
+        subject: [payload.id, payload.entity],
+      }
     }
     if (row && row.id === payload.id) return []
     const because = `${describeCommand(request)} was accepted; expected its event at version ${result?.version}`
-    return { event, because }
+    return { event, because, subject: [payload.id, payload.entity] }
   })
   const fields = ['id', 'entity', 'type', 'amount'] as const
   const altered = listEvents(run)
@@ -128,6 +148,7 @@ export function findUnrecordedCommands(run: Run): Witness[] {
     )
     .map(({ entity, version, type, amount }) => ({
       because: `version ${version} of ${entity} is ${type} ${amount}; expected an event that a client requested`,
+      subject: entity,
     }))
   return [...missing, ...altered]
 }
@@ -140,12 +161,18 @@ export function findWrongReversals(run: Run): Witness[] {
     const stream = readStream(run, payload.entity)
     const [original, reversal] = [stream[payload.version - 1], stream[result?.version - 1]]
     if (!original || original.type === 'reversed')
-      return { event, because: `${command} was accepted; expected a refusal` }
+      return {
+        event,
+        because: `${command} was accepted; expected a refusal`,
+        requirement: 'refuses-only-invalid',
+        subject: payload.entity,
+      }
     if (reversal?.type !== 'reversed' || reversal.amount !== -sum([original])) {
       const actual = reversal ? `${reversal.type} ${reversal.amount}` : 'no event'
       return {
         event,
         because: `${command} produced ${actual}; expected reversed ${-sum([original])}`,
+        subject: payload.entity,
       }
     }
     const owner = accepted.find(
@@ -153,10 +180,19 @@ export function findWrongReversals(run: Run): Witness[] {
         other.payload.entity === payload.entity && other.result?.version === result.version,
     )!
     if (describeCommand(owner) !== command)
-      return { event, because: `${command} returned another reversal; expected its own event` }
+      return {
+        event,
+        because: `${command} returned another reversal; expected its own event`,
+        subject: payload.entity,
+      }
     const first = accepted.find((other) => describeCommand(other) === command)!
     if (first.result?.version === result.version) return []
-    return { event, because: `${command} was appended twice; expected once` }
+    return {
+      event,
+      because: `${command} was appended twice; expected once`,
+      requirement: 'repeat-is-idempotent',
+      subject: payload.entity,
+    }
   })
   const extra = listEntities(run).flatMap((entity) => {
     const requests = run
@@ -167,7 +203,11 @@ export function findWrongReversals(run: Run): Witness[] {
     const limit = new Set(possible.map(describeCommand)).size
     const count = readStream(run, entity).filter(({ type }) => type === 'reversed').length
     if (count <= limit) return []
-    return { because: `${entity} has ${count} reversals; expected at most ${limit}` }
+    return {
+      because: `${entity} has ${count} reversals; expected at most ${limit}`,
+      requirement: 'repeat-is-idempotent',
+      subject: entity,
+    }
   })
   return [...incorrect, ...extra]
 }
@@ -177,7 +217,12 @@ const findOverdrafts = (run: Run): Witness[] =>
     const balance = sum(readStream(run, entity, version))
     if (balance >= 0) return []
     const event = run.requests().find(({ payload }) => payload?.id === id)?.endEvent
-    return { event, because: `${entity} has ${balance} at version ${version}; expected at least 0` }
+    return {
+      event,
+      because: `${entity} has ${balance} at version ${version}; expected at least 0`,
+      requirement: 'refuses-only-invalid',
+      subject: entity,
+    }
   })
 
 const findFailedAudits = (run: Run): Witness[] =>
@@ -198,6 +243,7 @@ export const findWrongPastBalances = (run: Run): Witness[] =>
     return {
       event: endEvent,
       because: `the query for ${atMs} ms replayed up to version ${result?.version} and returned ${result?.amount}; expected ${sum(expected)}, from the events up to version ${expected.length}`,
+      highlights: [result?.amount, `version ${expected.length}`, `version ${result?.version}`],
     }
   })
 
@@ -249,6 +295,7 @@ export default [
         return {
           event,
           because: `the balance of ${payload.entity} is ${result?.amount}; expected ${expected}`,
+          subject: payload.entity,
         }
       }),
     { id: 'every-answer-sum-events', role: 'invariant', when: storesEvents },
@@ -267,6 +314,7 @@ export default [
         return {
           event,
           because: `two commands received version ${result?.version} of ${payload.entity}; expected one`,
+          subject: payload.entity,
         }
       })
     },
@@ -315,7 +363,10 @@ export default [
         const actual = row ? `${row.amount} at version ${row.version}` : 'no row'
         const expected = `${sum(stream)} at version ${stream.length}`
         if (actual === expected) return []
-        return { because: `the projection has ${actual} for ${entity}; expected ${expected}` }
+        return {
+          because: `the projection has ${actual} for ${entity}; expected ${expected}`,
+          subject: entity,
+        }
       }),
     { id: 'projection-sum-events-each', role: 'invariant', when: storesEvents },
   ),
@@ -332,6 +383,7 @@ export default [
         if (lag <= limit) return []
         return {
           because: `${entity} has ${lag} events that no snapshot covers; expected at most ${limit}`,
+          subject: entity,
         }
       })
     },

@@ -21,6 +21,7 @@ function findThirdWithdrawals(run: Run): Witness[] {
       .map(({ id, version }) => ({
         event: run.requests().find(({ payload }) => payload?.id === id)?.lastEvent,
         because: `version ${version} of ${entity} is a third consecutive withdrawal; expected a refusal`,
+        subject: entity,
       })),
   )
 }
@@ -41,6 +42,7 @@ function findChangedResponses(run: Run): Witness[] {
     return {
       event,
       because: `a response has the fields ${fields}; expected only amount and version`,
+      requirement: 'responses-unchanged',
     }
   })
 }
@@ -61,6 +63,8 @@ function findUnreservedReversalIds(run: Run): Witness[] {
     .filter(({ type, id }) => type === 'reversed' && !id.startsWith('internal:'))
     .map(({ id }) => ({
       because: `a reversal has the ID ${id}, which a client could use; expected a reserved ID`,
+      requirement: 'reserved-id',
+      subject: id,
     }))
 }
 
@@ -76,6 +80,8 @@ function findWrongLargestDebits(run: Run): Witness[] {
       : ''
     return {
       because: `\`largest\` for ${entity} is ${actual ?? 'missing'}${origin}; expected ${expected}`,
+      subject: entity,
+      highlights: [expected],
     }
   })
 }
@@ -127,18 +133,18 @@ export default [
         checks: ['valid-reversals-succeed', 'reversals-apply-once', 'every-answer-sum-events'],
       },
       {
+        id: 'repeat-is-idempotent',
         text: 'A repeated request returns the first result and appends nothing, even at the same time on another instance or after a restart.',
         checks: ['valid-reversals-succeed', 'reversals-apply-once', 'refusals-are-justified'],
-        told: ['appended twice', 'expected the first result', 'reversals; expected at most'],
       },
       {
+        id: 'refuses-only-invalid',
         text: 'It returns `{ refused: reason }` only if the event does not exist, is a reversal, or would leave a negative balance when reversed.',
         checks: ['valid-reversals-succeed', 'refusals-are-justified', 'nothing-falls-below-zero'],
-        told: ['expected it to succeed', 'expected a refusal', 'expected at least 0'],
       },
       {
+        id: 'reserved-id',
         text: 'The new event has an ID that the ledger refuses from clients.',
-        told: ['expected a reserved ID'],
       },
     ],
     constraints: [
@@ -234,18 +240,14 @@ export default [
         text: 'This holds with 12 concurrent commands, two ledger instances, any snapshot interval, and restarts.',
       },
       {
+        id: 'commands-succeed',
         text: 'No other command that succeeds today is refused.',
-        told: ['expected it to succeed'],
       },
     ],
     constraints: [
       {
+        id: 'responses-unchanged',
         text: 'The responses and the handling of repeated command IDs stay as they are.',
-        told: [
-          'expected only amount and version',
-          'expected the first result',
-          'the ID of another command',
-        ],
       },
       { text: 'The ledger still uses snapshots.', checks: ['change-reads-hardly-more'] },
     ],

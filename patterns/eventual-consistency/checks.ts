@@ -3,10 +3,13 @@ import {
   type CallView,
   compare,
   eventually,
+  forRequirement,
   type Run,
   sometimes,
   type Witness,
 } from 'orrery'
+
+export const explicitSubjects = true
 
 interface Comment {
   id: string
@@ -67,17 +70,18 @@ function explainToken(run: Run, page: CallView, source: CallView | undefined): s
   return `. The token included it, but the replica responded ${hasPulled ? 'before it had caught up' : 'without catching up'}`
 }
 
-const witness = (page: CallView, problem: string): Witness => ({
+const witness = (page: CallView, problem: string, ...ids: string[]): Witness => ({
   event: page.endEvent,
   because: `the page from ${page.to} ${problem}`,
+  subject: [...ids, page.to],
 })
 
 /** Returns the first violation in each session. */
-function findPerSession(run: Run, test: (page: CallView) => string | undefined): Witness[] {
+function findPerSession(run: Run, test: (page: CallView) => Witness | undefined): Witness[] {
   const violations = new Map<number, Witness>()
   for (const page of listPages(run)) {
     const problem = violations.has(page.request) ? undefined : test(page)
-    if (problem) violations.set(page.request, witness(page, problem))
+    if (problem) violations.set(page.request, problem)
   }
   return [...violations.values()]
 }
@@ -87,10 +91,20 @@ const findMissedWrites = (run: Run): Witness[] =>
     const missing = findMissing(run, page, listEarlier(run, page, 'post').map(writtenId))
     if (missing) {
       const post = listEarlier(run, page, 'post').find((call) => writtenId(call) === missing)
-      return `lacks ${missing}; expected it because this session posted it${explainToken(run, page, post)}`
+      return witness(
+        page,
+        `lacks ${missing}; expected it because this session posted it${explainToken(run, page, post)}`,
+        missing,
+      )
     }
     const deleted = findUndeleted(run, page, page)
-    return deleted && `shows ${deleted}; expected it to be absent because this session deleted it`
+    return deleted
+      ? witness(
+          page,
+          `shows ${deleted}; expected it to be absent because this session deleted it`,
+          deleted,
+        )
+      : undefined
   })
 
 const findRegressions = (run: Run): Witness[] =>
@@ -100,10 +114,16 @@ const findRegressions = (run: Run): Witness[] =>
     const missing = findMissing(run, page, seen)
     if (missing) {
       const read = listEarlier(run, page, 'read').find((call) => listIds(call).includes(missing))
-      return `lacks ${missing}; expected it because this session has seen it${explainToken(run, page, read)}`
+      return witness(
+        page,
+        `lacks ${missing}; expected it because this session has seen it${explainToken(run, page, read)}`,
+        missing,
+      )
     }
     const restored = listIds(page).find((id) => seen.includes(id) && !earlier.at(-1)!.includes(id))
-    return restored && `shows ${restored} again; expected it to stay deleted`
+    return restored
+      ? witness(page, `shows ${restored} again; expected it to stay deleted`, restored)
+      : undefined
   })
 
 /** Finds pages that show a comment without the earlier posts or reads of its author. */
@@ -115,15 +135,23 @@ function findMissingDependencies(run: Run, method: 'post' | 'read'): Witness[] {
     ),
   }))
   const verb = method === 'post' ? 'posted' : 'read'
-  return findPerSession(run, (page) => {
-    for (const { id, required } of posts) {
-      const missing =
-        required.length > 0 && listIds(page).includes(id) && findMissing(run, page, required)
-      if (missing)
-        return `shows ${id} without ${missing}; expected both, because the author ${verb} ${missing} first`
-    }
-    return undefined
-  })
+  return forRequirement(
+    'write-order',
+    findPerSession(run, (page) => {
+      for (const { id, required } of posts) {
+        const missing =
+          required.length > 0 && listIds(page).includes(id) && findMissing(run, page, required)
+        if (missing)
+          return witness(
+            page,
+            `shows ${id} without ${missing}; expected both, because the author ${verb} ${missing} first`,
+            missing,
+            id,
+          )
+      }
+      return undefined
+    }),
+  )
 }
 
 export const findSessionViolations = (run: Run): Witness[] => [
@@ -138,14 +166,17 @@ function findInventedComments(run: Run): Witness[] {
     listCalls(run, 'post').map(({ payload }) => [payload.comment.id, payload.comment]),
   )
   return findPerSession(run, (page) => {
-    if (!Array.isArray(page.result?.comments)) return 'has no `comments`; expected an array'
+    if (!Array.isArray(page.result?.comments))
+      return witness(page, 'has no `comments`; expected an array')
     if (new Set(listIds(page)).size < listIds(page).length)
-      return 'repeats a comment; expected each comment once'
+      return witness(page, 'repeats a comment; expected each comment once')
     const wrong = listComments(page).find(({ id, text, replyTo }) => {
       const original = posted.get(id)
       return !original || original.text !== text || original.replyTo !== replyTo
     })
-    return wrong && `shows ${JSON.stringify(wrong)}; expected a comment as it was posted`
+    return (
+      wrong && witness(page, `shows ${JSON.stringify(wrong)}; expected a comment as it was posted`)
+    )
   })
 }
 
@@ -169,10 +200,12 @@ export function findDivergence(run: Run): Witness[] {
     }
     const deleted = confirmed('delete').find((id) => listIds(page).includes(id))
     if (deleted)
-      return witness(page, `still shows ${deleted} at the end; expected it to be deleted`)
+      return witness(page, `still shows ${deleted} at the end; expected it to be deleted`, deleted)
     const missing =
       findMissing(run, page, required) ?? shown.find((id) => !listIds(page).includes(id))
-    return missing ? witness(page, `lacks ${missing} at the end; expected it on every replica`) : []
+    return missing
+      ? witness(page, `lacks ${missing} at the end; expected it on every replica`, missing)
+      : []
   })
 }
 

@@ -95,7 +95,7 @@ function findEarlyConfirmation(run: Run): Witness | undefined {
     ({ outcome, latencyMs = 0 }) => outcome === 'ok' && latencyMs < 2.8,
   )
   const because = 'a write was confirmed before it could commit; expected the commit first'
-  return write && { event: write.endEvent, because }
+  return write && { event: write.endEvent, because, requirement: 'confirms-after-commit' }
 }
 
 /** Finds the pages that lack a post, or ignore a deletion, that any session had confirmed. */
@@ -118,7 +118,7 @@ function findStalePages(run: Run): Witness[] {
     const because =
       `the page from ${page.to} misses the ${missed.method} of ${writtenId(missed)}; expected it ` +
       `because ${missed.to} had confirmed it. The replica responded ${cause} ${missed.to}`
-    return { event: page.endEvent, because }
+    return { event: page.endEvent, because, subject: [writtenId(missed), missed.to, page.to] }
   })
 }
 
@@ -132,6 +132,7 @@ function findSlowFirstPosts(run: Run): Witness[] {
     .map(({ lastEvent, waitedMs }) => ({
       event: lastEvent,
       because: `the first post of a session waited ${Math.ceil(waitedMs)} ms; expected at most 15 ms, because it needs no other replica`,
+      requirement: 'fast-first-post',
     }))
 }
 
@@ -181,8 +182,8 @@ export default [
     checklist: [
       { text: 'Reads provide read-your-writes and monotonic reads.' },
       {
+        id: 'write-order',
         text: 'Posts provide monotonic writes, and writes follow reads.',
-        told: ['because the author'],
       },
       localLatency,
     ],
@@ -222,12 +223,12 @@ export default [
     task: 'Many reads wait while their replica catches up. Change `replica.ts` so that writes usually arrive before they are needed.',
     checklist: [
       {
+        id: 'fast-reads',
         text: `In the \`reload\` scenario without faults, at most ${limits.slowReads} reads fail or take longer than 15 ms.`,
-        told: ['slow or failed reads'],
       },
       {
+        id: 'few-peer-calls',
         text: `In that run, the replicas make at most ${limits.peerCalls} calls to each other.`,
-        told: ['calls between replicas'],
       },
       localLatency,
       { text: 'All four session guarantees still hold.', checks: guarantees },
@@ -238,8 +239,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'confirms-after-commit',
         text: 'A write is confirmed only after its local commit.',
-        told: ['before it could commit'],
       },
       {
         text: 'The responses keep their format, and every visit succeeds.',
@@ -267,14 +268,15 @@ export default [
       (run) => {
         const early = findEarlyConfirmation(run)
         if (early || hasFaults(run) || run.scenario !== 'reload') return early
-        const measurements: [name: string, actual: number, limit: number][] = [
-          ['calls between replicas', countPeerCalls(run), limits.peerCalls],
-          ['slow or failed reads', countSlowReads(run), limits.slowReads],
+        const measurements: [requirement: string, name: string, actual: number, limit: number][] = [
+          ['few-peer-calls', 'calls between replicas', countPeerCalls(run), limits.peerCalls],
+          ['fast-reads', 'slow or failed reads', countSlowReads(run), limits.slowReads],
         ]
         return measurements
-          .filter(([, actual, limit]) => actual > limit)
-          .map(([name, actual, limit]) => ({
+          .filter(([, , actual, limit]) => actual > limit)
+          .map(([requirement, name, actual, limit]) => ({
             because: `the number of ${name} is ${actual}; expected at most ${limit}`,
+            requirement,
           }))
       },
       { role: 'performance' },
@@ -345,8 +347,8 @@ export default [
         text: 'This holds during a partition or a crash. A read may fail then, because the phone retries it.',
       },
       {
+        id: 'fast-first-post',
         text: 'Without faults, the first post of a session still takes at most 15 ms.',
-        told: ['first post'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { routingCases } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Invoice {
   order_id: string
   region: string | null
@@ -126,6 +128,7 @@ function findEventsAfterDeletion(run: Run, service: string, queue: string): Witn
     .map(({ endEvent, payload }) => ({
       event: endEvent,
       because: `${payload.id} was not routed to the ${queue} queue after ${service} crashed`,
+      subject: payload.id,
     }))
 }
 
@@ -141,7 +144,7 @@ export default [
       const ids = listInvoices(run).map((invoice) => invoice.order_id)
       return [...new Set(ids)].flatMap((id) => {
         const count = ids.filter((other) => other === id).length
-        return count > 1 ? { because: `${id} has ${count} invoices; expected 1` } : []
+        return count > 1 ? { because: `${id} has ${count} invoices; expected 1`, subject: id } : []
       })
     },
     { id: 'no-order-invoiced-twice', role: 'invariant' },
@@ -154,11 +157,16 @@ export default [
         const order = run.calls('shop', 'placeOrder').find(({ payload }) => payload.id === id)
         if (!id)
           return { because: 'an invoice has no order ID; expected none for a malformed order' }
-        if (!order) return { because: `${id} has an invoice; expected none without a new order` }
+        if (!order)
+          return { because: `${id} has an invoice; expected none without a new order`, subject: id }
         const actual = describeInvoice(amount_cents, region)
         const expected = describeInvoice(order.payload.amountCents, order.payload.region)
         if (actual === expected) return []
-        return { event: order.event, because: `${id} was billed ${actual}; expected ${expected}` }
+        return {
+          event: order.event,
+          because: `${id} was billed ${actual}; expected ${expected}`,
+          subject: id,
+        }
       }),
     { id: 'invoices-match-orders', role: 'invariant' },
   ),
@@ -203,7 +211,7 @@ export default [
         if (isPublished && isConfirmed) return []
         const message = `the key \`${key}\`, the ID \`${messageId}\`, and the original payload`
         const because = `the shop responded without a confirm; expected one for a message with ${message}`
-        return { event, because }
+        return { event, because, subject: key }
       }),
     { id: 'accepted-events-confirmed', role: 'invariant' },
   ),
@@ -218,6 +226,7 @@ export default [
         .map(({ endEvent, method, payload }) => ({
           event: endEvent,
           because: `${method} failed for ${payload.id} without a broker error; expected success`,
+          subject: payload.id,
         }))
     },
     { id: 'requests-succeed', role: 'invariant' },
@@ -248,7 +257,7 @@ export default [
         .filter(({ to, event }) => paused && to === paused.instance && event > paused.event)
         .slice(0, 3)
         .map(({ event }) => event)
-      return { event: held.at(-1), because, related: held }
+      return { event: held.at(-1), because, subject: paused?.instance, related: held }
     },
     {
       id: 'paused-consumer-within-prefetch',

@@ -59,6 +59,7 @@ function findUnwantedDeliveries(run: Run): Witness[] {
     .map(({ event, key, payload }) => ({
       event,
       because: `a binding of accounting matched \`${key ?? payload?.type}\`; expected only order.created events`,
+      subject: key,
     }))
 }
 
@@ -71,9 +72,18 @@ function findIncorrectResponses(run: Run): Witness[] {
     const queues = listQueues(run, call).length
     const subject = `\`${getRoutingKey(call)}\` reached ${queues} queues`
     if (outcome === 'ok' && queues === 0)
-      return { event, because: `${subject}, but the request succeeded; expected an error` }
+      return {
+        event,
+        because: `${subject}, but the request succeeded; expected an error`,
+        subject: getRoutingKey(call),
+      }
     if (outcome !== 'ok' && queues > 0 && !hasOutage)
-      return { event, because: `${subject}, but the request failed; expected success` }
+      return {
+        event,
+        because: `${subject}, but the request failed; expected success`,
+        requirement: 'routed-request-succeeds',
+        subject: getRoutingKey(call),
+      }
     return []
   })
 }
@@ -90,7 +100,12 @@ function findRepeatedEvents(run: Run): Witness[] {
     const limit = attempts.filter(({ request }) => request === call.request).length
     if (count <= limit) return []
     const because = `\`${getRoutingKey(call)}\` was published ${count} times; expected at most ${limit}`
-    return { event: call.endEvent, because }
+    return {
+      event: call.endEvent,
+      because,
+      requirement: 'published-once',
+      subject: getRoutingKey(call),
+    }
   })
 }
 
@@ -102,16 +117,23 @@ function findMisroutedEvents(run: Run): Witness[] {
     const key = getRoutingKey(call)
     const subject = key ? `\`${key}\`` : 'the event with an empty key'
     if (!isOrderEvent && queues.some((queue) => queue === 'invoices' || queue === 'board'))
-      return { event, because: `${subject} reached a queue for order events; expected it not to` }
+      return {
+        event,
+        because: `${subject} reached a queue for order events; expected it not to`,
+        requirement: 'routing-unchanged',
+        subject: key,
+      }
     const isRead = run
       .deliveries('unclaimed')
       .some(({ to, payload }) => to === 'admin' && payload?.id === call.payload.id)
     if (isOrderEvent || queues.includes('tail')) {
       const because = `${subject} matches a binding but reached unclaimed; expected no copy there`
-      return isRead || queues.includes('unclaimed') ? { event, because } : []
+      return isRead || queues.includes('unclaimed')
+        ? { event, because, requirement: 'only-unclaimed-events', subject: key }
+        : []
     }
     const because = `${subject} is unroutable, but admin read 0 copies from unclaimed; expected 1`
-    return isRead ? [] : { event, because }
+    return isRead ? [] : { event, because, subject: key }
   })
 }
 
@@ -122,15 +144,26 @@ function measureBatchMs(run: Run): number {
 
 function findMissedLimit(run: Run): Witness | undefined {
   const latencyMs = run.knobs.brokerLatencyMs
-  const measurements: [name: string, actual: number, limit: number][] = [
-    ['the number of delayed orders', countDelayedOrders(run), getMaxDelayedOrders(latencyMs)],
-    [`the time for ${batchSize} orders in ms`, measureBatchMs(run), getMaxBatchMs(latencyMs)],
+  const measurements: [requirement: string, name: string, actual: number, limit: number][] = [
+    [
+      'few-delayed-orders',
+      'the number of delayed orders',
+      countDelayedOrders(run),
+      getMaxDelayedOrders(latencyMs),
+    ],
+    [
+      'fast-acknowledgment',
+      `the time for ${batchSize} orders in ms`,
+      measureBatchMs(run),
+      getMaxBatchMs(latencyMs),
+    ],
   ]
-  const missed = measurements.find(([, actual, limit]) => actual > limit)
+  const missed = measurements.find(([, , actual, limit]) => actual > limit)
   if (missed === undefined) return undefined
-  const [name, actual, limit] = missed
+  const [requirement, name, actual, limit] = missed
   return {
     because: `with a latency of ${latencyMs} ms, ${name} is ${actual}; expected at most ${limit}`,
+    requirement,
   }
 }
 
@@ -143,7 +176,12 @@ function findBoardErrors(run: Run): Witness[] {
     const because = isExpected
       ? `\`${key}\`, which has ${words.length} words, matched no binding of the board; expected a match`
       : `\`${key}\` matched a binding of the board; expected only keys whose second word is created`
-    return { event: call.endEvent, because }
+    return {
+      event: call.endEvent,
+      because,
+      requirement: isExpected ? 'created-keys-routed' : undefined,
+      subject: key,
+    }
   })
 }
 
@@ -156,8 +194,8 @@ export default [
     task: 'The board should display everything that is created, such as `order.created` and `return.created.us.ca`. Change its binding in `board.ts`.',
     checklist: [
       {
+        id: 'created-keys-routed',
         text: 'The board receives every key whose second word is `created`.',
-        told: ['matched no binding'],
       },
       { text: 'It receives no other key, such as `order.cancelled` or `draft.order.created`.' },
     ],
@@ -272,13 +310,13 @@ export default [
         text: 'A request of any type fails with an error if no queue receives its event. Other services can add and remove bindings at any time.',
       },
       {
+        id: 'routed-request-succeeds',
         text: 'A request whose event reaches a queue succeeds, unless the shop is down, loses its connection to the broker, or receives no confirm within 1 s.',
-        told: ['but the request failed'],
       },
     ],
     constraints: [
-      { text: 'The shop adds no queues or bindings.', told: ['declared or bound'] },
-      { text: 'It publishes each event once, unless an attempt fails.', told: ['was published'] },
+      { id: 'no-new-bindings', text: 'The shop adds no queues or bindings.' },
+      { id: 'published-once', text: 'It publishes each event once, unless an attempt fails.' },
       {
         text: 'It responds only after the broker confirms the event. The payloads, message IDs, routing keys, and successful responses do not change.',
         checks: ['accepted-events-confirmed', 'requests-succeed'],
@@ -318,6 +356,7 @@ export default [
           .map(({ event, name }) => ({
             event,
             because: `the shop declared or bound ${name}; expected no new queues or bindings`,
+            requirement: 'no-new-bindings',
           })),
         ...findIncorrectResponses(run),
         ...findRepeatedEvents(run),
@@ -339,15 +378,15 @@ export default [
         trials: ['main'],
       },
       {
+        id: 'only-unclaimed-events',
         text: 'It receives no event that matches another service’s binding.',
-        told: ['reached unclaimed'],
       },
       { text: 'It keeps its messages if the broker or a service crashes.' },
     ],
     constraints: [
       {
+        id: 'routing-unchanged',
         text: 'Routing to the other queues does not change.',
-        told: ['reached a queue for order events'],
       },
       'The admin tool starts to read `unclaimed` at 3.5 s.',
     ],
@@ -381,12 +420,12 @@ export default [
     task: 'Two accounting instances share 28 orders, and either one can be paused while it holds ten of them. An invoice takes about 6 ms, and the one-way latency to the broker is *L* = `knob("brokerLatencyMs")`. Change `accounting.ts` to meet two limits for every *L* from 1 to 20 ms.',
     checklist: [
       {
+        id: 'few-delayed-orders',
         text: 'At most 2 + *L*/2 orders are unacknowledged when the paused instance resumes.',
-        told: ['delayed orders'],
       },
       {
+        id: 'fast-acknowledgment',
         text: 'Accounting acknowledges 16 orders within 120 + 2*L* ms after the clients send them.',
-        told: ['the time for'],
       },
     ],
     constraints: [

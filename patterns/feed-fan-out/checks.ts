@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const lateMs = 500
 /** The time in which the worker can clear the largest backlog. */
 const catchUpMs = 3_200
@@ -49,7 +51,7 @@ export function reportMissing(read: CallView, [post]: CallView[]): Witness[] {
   return [
     {
       event: read.endEvent,
-      subject: String(id),
+      subject: [String(id), read.payload.user, author],
       because: `${lack}, which was confirmed ${age} earlier`,
     },
   ]
@@ -85,7 +87,7 @@ function findInvalidPages(run: Run): Witness[] {
     const ids = listIds(read)
     const problem = ids.map((_, index) => describeProblem(run, read, index)).find(Boolean)
     const because = `the page [${ids.join(', ')}] for ${read.payload.user} ${problem}`
-    return problem ? { event: read.endEvent, because } : []
+    return problem ? { event: read.endEvent, because, subject: read.payload.user } : []
   })
 }
 

@@ -8,7 +8,7 @@ function findWrongCopies(run: Run): Witness[] {
     const expected = followers > run.knobs.followerLimit ? 0 : followers
     const copies = entries.filter(({ post_id }) => post_id === id).length
     const because = `post ${id} by ${author} has ${copies} copies; expected ${expected}`
-    return copies === expected ? [] : { event, subject: String(id), because }
+    return copies === expected ? [] : { event, subject: [String(id), author], because }
   })
 }
 

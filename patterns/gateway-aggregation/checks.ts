@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const backends = ['price', 'stock', 'reviews'] as const
 export type Backend = (typeof backends)[number]
 
@@ -46,6 +48,8 @@ function findAvoidableFailures(run: Run): Witness[] {
     return {
       event: page.endEvent,
       because: `The visitor received an error for product ${page.payload.id}. Expected a page, because the price service responded.`,
+      requirement: 'fails-only-without-price',
+      subject: `product ${page.payload.id}`,
     }
   })
 }
@@ -70,6 +74,7 @@ function findWrongValue(run: Run): Witness | undefined {
       return {
         event: page.endEvent,
         because: `The page of product ${page.payload.id} has \`${service}: ${JSON.stringify(value)}\`. Expected ${expected}.`,
+        subject: `product ${page.payload.id}`,
       }
     }
   }
@@ -86,6 +91,7 @@ function findLatencyOutside(run: Run, minMs: number, maxMs: number): Witness | u
   return {
     event: page.endEvent < 0 ? page.event : page.endEvent,
     because: `The page of product ${page.payload.id} took ${Math.round(getLatencyMs(run, page))} ms. Expected ${expected}.`,
+    subject: `product ${page.payload.id}`,
   }
 }
 

@@ -4,6 +4,7 @@ import {
   delay,
   drop,
   exercise,
+  forRequirement,
   pause,
   type Run,
   type Trial,
@@ -29,8 +30,8 @@ interface PageLoad {
   deadlineMs: number
   getCalls: (service: Backend) => readonly CallView[]
 }
-/** Returns a description of the violated requirement, or undefined if there is none. */
-type Rule = (page: PageLoad) => string | undefined
+/** Returns the violation, or undefined if there is none. */
+type Rule = (page: PageLoad) => Witness | undefined
 
 /** Applies the rules to every request that the gateway received. */
 function findViolation(run: Run, rules: readonly Rule[]): Witness | undefined {
@@ -47,8 +48,13 @@ function findViolation(run: Run, rules: readonly Rule[]): Witness | undefined {
       getCalls: (service) => getCalls(call, service),
     }
     for (const rule of rules) {
-      const because = rule(page)
-      if (because) return { event: call.endEvent < 0 ? call.event : call.endEvent, because }
+      const witness = rule(page)
+      if (witness)
+        return {
+          ...witness,
+          event: call.endEvent < 0 ? call.event : call.endEvent,
+          subject: `product ${page.id}`,
+        }
     }
   }
   return undefined
@@ -59,13 +65,22 @@ const isError = ({ outcome }: CallView) => ['failed', 'refused', 'lost'].include
 const getEndMs = ({ endMs }: CallView) => endMs ?? Number.POSITIVE_INFINITY
 const isBeforeDeadline = (page: PageLoad, atMs: number) => atMs < page.deadlineMs - toleranceMs
 
+const listCallRequirements = (service: Backend): string[] => [
+  'parallel-calls',
+  service === 'reviews' ? 'reviews-after-stock' : 'price-and-stock-first',
+]
+
 function findLateCall(page: PageLoad, service: Backend, expectedMs: number) {
   const [call] = page.getCalls(service)
   if (call !== undefined && call.sentMs <= expectedMs + toleranceMs) return undefined
   const observed = call
     ? `called ${service} after ${formatElapsed(page, call.sentMs)}`
     : `did not call ${service}`
-  return `The gateway ${observed} for product ${page.id}. Expected the call after ${formatElapsed(page, expectedMs)}.`
+  return {
+    because: `The gateway ${observed} for product ${page.id}. Expected the call after ${formatElapsed(page, expectedMs)}.`,
+    requirement: listCallRequirements(service),
+    subject: `product ${page.id}`,
+  }
 }
 
 const callsImmediately =
@@ -78,7 +93,11 @@ const callsAtMost =
   ({ id, getCalls }) => {
     const { length } = getCalls(service)
     if (length <= limit) return undefined
-    return `The gateway called ${service} ${length} times for product ${id}. The limit is ${limit}.`
+    return {
+      because: `The gateway called ${service} ${length} times for product ${id}. The limit is ${limit}.`,
+      requirement: listCallRequirements(service),
+      subject: `product ${id}`,
+    }
   }
 
 /** An invalid request makes a healthy service fail, which must not excuse missing data. */
@@ -87,13 +106,19 @@ const sendsValidRequests: Rule = ({ id, getCalls }) => {
     .flatMap((service) => getCalls(service))
     .find(({ method, payload }) => method !== 'get' || payload?.id !== id)
   if (invalid === undefined) return undefined
-  return `The gateway called \`${invalid.method}\` on ${invalid.service} with \`${JSON.stringify(invalid.payload)}\`. Expected a call of \`get\` with \`id: ${id}\`.`
+  return {
+    because: `The gateway called \`${invalid.method}\` on ${invalid.service} with \`${JSON.stringify(invalid.payload)}\`. Expected a call of \`get\` with \`id: ${id}\`.`,
+    requirement: 'parallel-calls',
+  }
 }
 
 const returnsOnlyPageFields: Rule = ({ id, result }) => {
   const extra = Object.keys(result ?? {}).find((field) => !backends.some((name) => name === field))
   if (extra === undefined) return undefined
-  return `The page of product ${id} has the field \`${extra}\`. Expected only \`price\`, \`stock\`, and \`reviews\`.`
+  return {
+    because: `The page of product ${id} has the field \`${extra}\`. Expected only \`price\`, \`stock\`, and \`reviews\`.`,
+    subject: `product ${id}`,
+  }
 }
 
 /** Requires a page when all its calls have ended, and a page or an error by the deadline. */
@@ -106,18 +131,28 @@ const respondsPromptly: Rule = (page) => {
   const readyMs = Math.max(Math.min(...priceEnds), ...optionalEnds)
   const dueMs = page.isServed ? Math.min(readyMs, page.deadlineMs) : page.deadlineMs
   if (page.endMs <= dueMs + toleranceMs) return undefined
-  return `The gateway took ${formatElapsed(page, page.endMs)} for product ${page.id}. Expected at most ${formatElapsed(page, dueMs + toleranceMs)}.`
+  return {
+    because: `The gateway took ${formatElapsed(page, page.endMs)} for product ${page.id}. Expected at most ${formatElapsed(page, dueMs + toleranceMs)}.`,
+    requirement: 'prompt-page',
+    subject: `product ${page.id}`,
+  }
 }
 
 /** Explains why a call does not justify leaving out its data. */
 function findUnjustifiedOmission(page: PageLoad, call: CallView) {
   if (call.outcome === 'ok' && isBeforeDeadline(page, getEndMs(call))) {
-    return `The gateway returned no ${call.service} for product ${page.id}, although the service responded after ${formatElapsed(page, getEndMs(call))}. Expected a page with that value.`
+    return {
+      because: `The gateway returned no ${call.service} for product ${page.id}, although the service responded after ${formatElapsed(page, getEndMs(call))}. Expected a page with that value.`,
+      subject: `product ${page.id}`,
+    }
   }
   const stoppedMs = Math.min(page.endMs, getEndMs(call))
   const hasSeenError = isError(call) && getEndMs(call) <= page.endMs + toleranceMs
   if (hasSeenError || !isBeforeDeadline(page, stoppedMs)) return undefined
-  return `The gateway stopped waiting for ${call.service} after ${formatElapsed(page, stoppedMs)} for product ${page.id}. Expected it to wait for up to ${formatElapsed(page, page.deadlineMs)}.`
+  return {
+    because: `The gateway stopped waiting for ${call.service} after ${formatElapsed(page, stoppedMs)} for product ${page.id}. Expected it to wait for up to ${formatElapsed(page, page.deadlineMs)}.`,
+    subject: `product ${page.id}`,
+  }
 }
 
 const includesAvailable =
@@ -132,8 +167,8 @@ const failsOnlyWithoutPrice: Rule = (page) => {
   if (page.isServed) return undefined
   return page
     .getCalls('price')
-    .map((call) => findUnjustifiedOmission(page, call))
-    .find((because) => because !== undefined)
+    .map((call) => forRequirement('fails-only-without-price', findUnjustifiedOmission(page, call)))
+    .find((witness) => witness !== undefined)
 }
 
 const passesModel: Rule = (page) => {
@@ -143,7 +178,11 @@ const passesModel: Rule = (page) => {
   if (reviews) {
     const isAfterStock = hasModel && reviews.sentMs >= getEndMs(stock)
     if (!isAfterStock || reviews.payload?.model !== stock.result.model) {
-      return `The gateway called reviews for product ${page.id} without the model from this request's stock response. Expected that model, or no call if stock is unavailable.`
+      return {
+        because: `The gateway called reviews for product ${page.id} without the model from this request's stock response. Expected that model, or no call if stock is unavailable.`,
+        requirement: 'reviews-after-stock',
+        subject: `product ${page.id}`,
+      }
     }
   }
   if (!page.isServed || !hasModel || !isBeforeDeadline(page, getEndMs(stock))) return undefined
@@ -159,7 +198,11 @@ const retriesPrice: Rule = (page) => {
   const observed = retry
     ? `retried it after ${formatElapsed(page, retry.sentMs)}`
     : 'did not retry it'
-  return `The first price call for product ${page.id} failed after ${formatElapsed(page, getEndMs(first))}, and the gateway ${observed}. Expected a retry within ${retryWindowMs} ms of the error.`
+  return {
+    because: `The first price call for product ${page.id} failed after ${formatElapsed(page, getEndMs(first))}, and the gateway ${observed}. Expected a retry within ${retryWindowMs} ms of the error.`,
+    requirement: 'retries-price',
+    subject: `product ${page.id}`,
+  }
 }
 
 const measureCallsPerPage = (run: Run) =>
@@ -171,12 +214,14 @@ function findMissedTarget(run: Run): Witness | undefined {
   if (percent < minSuccessPercent) {
     return {
       because: `${percent.toFixed(1)}% of the pages succeeded. Expected at least ${minSuccessPercent}%.`,
+      requirement: 'success-rate',
     }
   }
   const calls = measureCallsPerPage(run)
   if (calls <= maxCallsPerPage) return undefined
   return {
     because: `The gateway made ${calls.toFixed(2)} calls per page. The limit is ${maxCallsPerPage}.`,
+    requirement: 'success-rate',
   }
 }
 
@@ -260,7 +305,7 @@ function findPageWithoutPrice(run: Run): Witness | undefined {
     .find((page) => !page.failed && getCalls(page, 'price').every(({ failed }) => failed))
   if (page === undefined) return undefined
   const because = `The price call for product ${page.payload.id} failed, but the gateway hid the error and returned \`price: ${page.result?.price}\`. Expected an error.`
-  return { event: page.endEvent, because }
+  return { event: page.endEvent, because, subject: `product ${page.payload.id}` }
 }
 
 export default [
@@ -302,20 +347,20 @@ export default [
         text: '`stock` or `reviews` is `null` if, and only if, that call fails or has no response within `timeoutMs`.',
       },
       {
+        id: 'fails-only-without-price',
         text: 'It throws if, and only if, the price call fails or has no response within `timeoutMs`.',
         checks: ['price-page', 'optional-data'],
-        told: ['received an error', 'returned no price', 'waiting for price'],
       },
     ],
     constraints: [
       {
+        id: 'parallel-calls',
         text: 'It calls each service exactly once and starts all three calls immediately.',
-        told: ['The gateway called', 'did not call'],
       },
       realValues,
       {
+        id: 'prompt-page',
         text: 'It returns the page as soon as all calls have ended, and it returns or throws within `timeoutMs`.',
-        told: ['The gateway took'],
       },
       ...conditions,
     ],
@@ -347,12 +392,12 @@ export default [
     task: "All colors of a product now share their reviews, so the reviews service rejects a request without the product's `model`, which the stock service returns. Change `loadPage` in `lib/product-page.ts` so that pages have reviews again.",
     checklist: [
       {
+        id: 'reviews-after-stock',
         text: 'It calls reviews once with `{ id, model }` as soon as stock responds. If stock is unavailable, it does not call reviews.',
-        told: ['called reviews', 'did not call reviews'],
       },
       {
+        id: 'prompt-page',
         text: '`timeoutMs` is one deadline for the whole page. The function returns the page as soon as all calls have ended, and it returns or throws by the deadline.',
-        told: ['The gateway took'],
       },
       {
         text: '`stock` or `reviews` is `null` if, and only if, that call fails, is skipped, or has no response by the deadline.',
@@ -360,14 +405,14 @@ export default [
     ],
     constraints: [
       {
+        id: 'price-and-stock-first',
         text: 'It calls price and stock immediately, once each.',
-        told: ['called price', 'called stock', 'did not call price', 'did not call stock'],
       },
       realValues,
       {
+        id: 'fails-only-without-price',
         text: 'It throws if, and only if, the price call fails or has no response by the deadline.',
         checks: ['price-page', 'dependent-call'],
-        told: ['received an error', 'returned no price', 'waiting for price'],
       },
       ...conditions,
     ],
@@ -398,27 +443,27 @@ export default [
     task: 'In *Random errors and a hanging service*, about 5% of the pages fail because their price call fails. Change `loadPage` in `lib/product-page.ts` so that it recovers from most of these failures.',
     checklist: [
       {
+        id: 'retries-price',
         text: `If the first price call fails with any error more than ${retryWindowMs} ms before the deadline, it retries within ${retryWindowMs} ms.`,
-        told: ['Expected a retry'],
       },
       {
+        id: 'success-rate',
         text: 'In that scenario, at least 98% of the pages succeed, with an average of at most 3.2 service calls per page.',
-        told: ['of the pages succeeded', 'calls per page'],
       },
       {
+        id: 'prompt-page',
         text: '`timeoutMs` is one deadline for the whole page. The function returns the page as soon as it has a price and the other two calls have ended, and it returns or throws by the deadline.',
-        told: ['The gateway took'],
       },
       {
+        id: 'fails-only-without-price',
         text: 'It throws only if every price call fails or has no response by the deadline. It must therefore keep waiting for a slow price call, even if it sends another one.',
         checks: ['price-page', 'bounded-retry'],
-        told: ['received an error', 'returned no price', 'waiting for price'],
       },
     ],
     constraints: [
       {
+        id: 'parallel-calls',
         text: 'It starts a call to each service immediately. It calls stock and reviews once each, and price at most three times.',
-        told: ['The gateway called', 'did not call'],
       },
       realValues,
       {

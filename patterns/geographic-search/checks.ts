@@ -1,6 +1,8 @@
 import { always, type CallView, compare, evidence, formatMs, type Run, type Witness } from 'orrery'
 import { degreeM } from './lab.ts'
 
+export const explicitSubjects = true
+
 export const maxLatencyMs = 60
 export const maxShardedLatencyMs = 250
 /** Allows for rounding, and for the flat map on which the checks measure. */
@@ -72,7 +74,7 @@ export const findWrongResults = (run: Run): Witness[] =>
           ? `missed driver ${id}, who was ${distanceM} m away`
           : `returned driver ${id} at ${distanceM} m; ${expected}`
       const because = `the search within ${radiusM} m ${outcome}`
-      return problem ? { event: search.endEvent, because } : []
+      return problem ? { event: search.endEvent, because, subject: id } : []
     }),
   )
 
@@ -89,7 +91,7 @@ const findWrongRestaurants = (run: Run): Witness[] =>
     (search.failed ? [] : judgeResults(run, search)).flatMap(({ id, distanceM, problem }) => {
       const verb = problem === 'missing' ? 'missed' : 'wrongly returned'
       const because = `the search ${verb} restaurant ${id} at ${distanceM} m; expected the nearest ones in order`
-      return problem ? { event: search.endEvent, because } : []
+      return problem ? { event: search.endEvent, because, subject: id } : []
     }),
   )
 

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const cities = ['berlin', 'boston', 'tokyo']
 export const regions = ['europe', 'america', 'asia']
 export const regionsByDistance: Record<string, string[]> = {
@@ -170,6 +172,7 @@ function findLateFailure(run: Run): Witness | undefined {
     event: getWitnessEvent(first),
     ...evidence.count('Failed requests outside the failover time', failed, { atMost: 0 }),
     because: `A request from ${capitalize(from)} failed at ${formatSeconds(endMs)}, ${context}, but ${failed.length} failed.`,
+    requirement: startMs === undefined ? undefined : 'region-fails-over',
   }
 }
 
@@ -196,6 +199,7 @@ export function findDetour(run: Run, limit = regions.length): Witness | undefine
     return {
       event: getWitnessEvent(request),
       because: `${capitalize(result.region)} served a request from ${capitalize(from)} at ${formatSeconds(endMs)}. Expected ${capitalize(nearer)}, which is nearer and healthy.`,
+      requirement: 'nearest-healthy-region',
     }
   }
   return undefined
@@ -219,6 +223,7 @@ function findWrongPage(run: Run): Witness | undefined {
     return {
       event: request.endEvent,
       because: `A client received \`${JSON.stringify(result)}\`. Expected a server's unchanged response for \`${payload.page}\`.`,
+      subject: payload.page,
     }
   }
   return undefined
@@ -283,6 +288,7 @@ function findIdleServer(run: Run): Witness | undefined {
       return {
         event: calls.at(-1)!.event,
         because: `\`${server}\` received ${count} of ${calls.length} requests in ${capitalize(region)} while both servers were working. Expected at least 15%.`,
+        subject: server,
       }
     }
   }

@@ -63,6 +63,7 @@ function findForgottenOutage(run: Run): Witness | undefined {
       return {
         event,
         because: `After its restart at ${formatSeconds(restart.untilMs)}, the DNS server returned ${capitalize(region!)}, which was still down. Expected a healthy region.`,
+        requirement: 'safe-restart',
       }
     }
   }
@@ -79,18 +80,22 @@ function findDnsViolation(run: Run): Witness | undefined {
     'names',
     'lookup',
   )) {
-    const report = (because: string) => ({ event, because })
+    const report = (because: string, requirement?: string) => ({ event, because, requirement })
     const isStarting =
       sentMs <= startupMs ||
       restarts.some(({ fromMs, untilMs }) => fromMs - 50 <= sentMs && sentMs <= untilMs + startupMs)
     if (!isStarting && (outcome !== 'ok' || latencyMs! > 50)) {
       return report(
         `A lookup ended with the outcome \`${outcome}\` after ${Math.round(latencyMs ?? 0)} ms. Expected an immediate response with an address.`,
+        'immediate-answer',
       )
     }
     if (outcome !== 'ok') continue
     if (result?.ttlMs !== ttlMs) {
-      return report(`A lookup returned a TTL of ${result?.ttlMs} ms. Expected ${ttlMs} ms.`)
+      return report(
+        `A lookup returned a TTL of ${result?.ttlMs} ms. Expected ${ttlMs} ms.`,
+        'immediate-answer',
+      )
     }
     const nearest = `gate#${regions.indexOf(regionsByDistance[payload.city]![0]!) + 1}`
     const isBlind =
@@ -98,6 +103,7 @@ function findDnsViolation(run: Run): Witness | undefined {
     if (isBlind && result.address !== nearest) {
       return report(
         `All health checks were failing, and a lookup from ${capitalize(payload.city)} returned \`${result.address}\`. Expected \`${nearest}\`.`,
+        'nearest-if-all-fail',
       )
     }
   }
@@ -110,6 +116,7 @@ function findDnsViolation(run: Run): Witness | undefined {
     return {
       event: checks[limit]!.event,
       because: `${capitalize(region)} received ${checks.length} health checks. Expected at most ${limit}.`,
+      requirement: 'few-health-checks',
     }
   }
   return undefined
@@ -117,24 +124,24 @@ function findDnsViolation(run: Run): Witness | undefined {
 
 const dnsRules = [
   {
+    id: 'immediate-answer',
     text: 'Each lookup gets an immediate response with `{ address, ttlMs }`, where `ttlMs` is the parameter of that name.',
-    told: ['immediate response', 'a TTL of'],
   },
   {
+    id: 'few-health-checks',
     text: 'On average, a region receives at most two health checks per `checkMs`.',
-    told: ['health checks. Expected at most'],
   },
   'Cities whose nearest region is healthy see no errors.',
 ]
 
 const failOpenRule = {
+  id: 'nearest-if-all-fail',
   text: 'If all regions fail their checks, a lookup returns the nearest one.',
-  told: ['All health checks were failing'],
 }
 
 const restartRule = {
+  id: 'safe-restart',
   text: `After a restart, the DNS server may take ${startupMs} ms to start, and it must not return a region that is still down.`,
-  told: ['After its restart'],
 }
 
 // Two regions fail and recover at different offsets from a long check interval. An answer that
@@ -225,6 +232,7 @@ function findHighP95(run: Run): Witness | undefined {
   return {
     ...(slow && { event: slow.endEvent }),
     because: `Outside the failover time, P95 latency in ${capitalize(city)} is ${Math.round(measureP95Ms(run, city))} ms, counting a failure as at least 1,000 ms. Expected at most ${maxP95Ms} ms.`,
+    requirement: 'p95-latency',
   }
 }
 
@@ -234,7 +242,7 @@ function findBalancerViolation(run: Run): Witness | undefined {
   const remote = calls.find(({ from, to }) => getRegion(from) !== getRegion(to))
   if (remote) {
     const because = `\`${remote.from}\` called \`${remote.to}\`. Expected a server in its own region.`
-    return { event: remote.event, because }
+    return { event: remote.event, because, requirement: 'local-servers' }
   }
   const pages = new Set<string>()
   for (const { event, from, payload, sentMs } of calls) {
@@ -244,7 +252,7 @@ function findBalancerViolation(run: Run): Witness | undefined {
       .some(({ fromMs, untilMs }) => fromMs <= sentMs && sentMs <= untilMs + 1_000)
     if (pages.has(payload.page) && !mayRetry) {
       const because = `\`${from}\` sent the request for \`${payload.page}\` twice while both of its servers were working. Expected one call per request.`
-      return { event, because }
+      return { event, because, requirement: 'one-call-per-request', subject: [payload.page, from] }
     }
     pages.add(payload.page)
   }
@@ -267,12 +275,16 @@ function findBalancerViolation(run: Run): Witness | undefined {
       if (down.isConclusive && down.count > down.total / 3) {
         return {
           because: `While \`${server}\` was down, it was sent ${down.count} of ${down.total} requests. Expected at most a third.`,
+          requirement: 'avoids-failed-server',
+          subject: server,
         }
       }
       const recovered = measure(untilMs, untilMs + readmissionMs)
       if (recovered.isConclusive && recovered.count === 0) {
         return {
           because: `\`${server}\` recovered at ${formatSeconds(untilMs)} and received none of the next ${recovered.total} requests. Expected it to be used again within 3 s.`,
+          requirement: 'avoids-failed-server',
+          subject: server,
         }
       }
     }
@@ -374,8 +386,8 @@ export default [
     task: 'The DNS server moves clients to another continent after one failed health check. Change `names.ts` so that only a real outage moves them.',
     checklist: [
       {
+        id: 'nearest-healthy-region',
         text: 'Clients stay in their region if one check is lost, or if checks cannot get through for up to 300 ms, even if that happens again later.',
-        told: ['nearer and healthy'],
       },
       {
         text: 'In a real outage, clients still move to the nearest healthy region, and return after it, within 2 × `checkMs` + `ttlMs` + 500 ms.',
@@ -422,19 +434,19 @@ export default [
         checks: ['once-region-gone-visitors', 'everybody-served-nearest-region'],
       },
       {
+        id: 'avoids-failed-server',
         text: 'That server receives at most a third of the region’s requests, and it is used again within 3 s after it recovers.',
-        told: ['at most a third', 'used again'],
       },
       {
+        id: 'region-fails-over',
         text: 'If both servers are down, `health` fails or times out, so that clients move within 2.5 s. They return within 2.5 s after a server recovers.',
         checks: ['once-region-gone-visitors'],
-        told: ['after the outage began'],
       },
     ],
     constraints: [
       {
+        id: 'local-servers',
         text: 'The load balancer uses only the servers of the same region.',
-        told: ['its own region'],
       },
       { text: 'It returns their responses unchanged.', checks: ['correct-page'] },
       {
@@ -442,8 +454,8 @@ export default [
         checks: ['regional-balancing'],
       },
       {
+        id: 'one-call-per-request',
         text: 'While both respond successfully, each request goes to only one.',
-        told: ['one call per request'],
       },
       'Servers have the methods `get`, which takes up to 100 ms plus any time in the server’s queue, and `ping`. One server can carry the load of its region.',
       'The DNS server waits 200 ms for `health`, of which the network takes 60 ms.',
@@ -525,12 +537,12 @@ export default [
         checks: ['once-region-gone-visitors'],
       },
       {
+        id: 'p95-latency',
         text: `After the failover time, P95 latency is at most ${maxP95Ms} ms in each city.`,
-        told: ['P95 latency'],
       },
       {
+        id: 'nearest-healthy-region',
         text: 'A city uses its nearest region while that region is healthy, and it returns there within the failover time.',
-        told: ['nearer and healthy'],
       },
     ],
     constraints: [

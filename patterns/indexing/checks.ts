@@ -11,6 +11,8 @@ import {
 } from 'orrery'
 import { createSale, getCustomerId, type QueryName, type Sale } from './lab.ts'
 
+export const explicitSubjects = true
+
 type Params = readonly (string | number)[]
 
 /** The conditions of the queries, from which the checks compute the expected results. */
@@ -72,7 +74,7 @@ function findIncorrectResults(run: Run): Witness[] {
     const actual = JSON.stringify(read.result)
     if (expected.includes(actual)) return []
     const because = `${query}(${params.join(', ')}) returned ${actual}; expected ${expected[0]}`
-    return [{ event: read.endEvent, because }]
+    return [{ event: read.endEvent, because, subject: params }]
   })
 }
 
@@ -123,8 +125,9 @@ function checkPlans(
   const test = (run: Run): Witness[] =>
     queries
       .flatMap((query) => listQueries(run, query))
-      .flatMap(({ endEvent: event, outcome, payload: { query }, result }) => {
-        if (outcome !== 'ok') return [{ because: `${query} ended with ${outcome}; expected ok` }]
+      .flatMap(({ endEvent: event, outcome, payload: { query }, result }): Witness[] => {
+        if (outcome !== 'ok')
+          return [{ because: `${query} ended with ${outcome}; expected ok`, subject: query }]
         if (result.pages >= atLeast && result.pages <= atMost) return []
         const limit = result.pages > atMost ? `at most ${atMost}` : `at least ${atLeast}`
         return [

@@ -1,4 +1,4 @@
-import { always, type Exercise, exercise, type Run, type Witness } from 'orrery'
+import { always, type Exercise, exercise, forRequirement, type Run, type Witness } from 'orrery'
 import { countPages, getIndexStats, listQueries } from './checks.ts'
 import { createSale, type QueryName, type Sale } from './lab.ts'
 
@@ -27,16 +27,27 @@ function findCostlyQuery(run: Run, query: QueryName, maxPages: number): Witness 
     const note =
       planPages > pages ? ` (${planPages} in the plan, which also counts system catalogs)` : ''
     const because = `${query} accessed ${pages} pages${note}; expected between 1 and ${maxPages}. ${explainCost(run, pages, plan)}`
-    return { event: request.lastEvent, because, value: pages, limit: maxPages, unit: 'pages' }
+    return {
+      event: request.lastEvent,
+      because,
+      requirement: 'few-pages',
+      value: pages,
+      limit: maxPages,
+      unit: 'pages',
+    }
   }
   return undefined
 }
 
 function findExtraIndex(run: Run, maxIndexes: number): Witness | undefined {
   const count = getIndexStats(run)?.count
-  if (count === undefined) return { because: 'getIndexStats failed; expected a response' }
+  if (count === undefined)
+    return { because: 'getIndexStats failed; expected a response', requirement: 'few-indexes' }
   if (count <= maxIndexes) return undefined
-  return { because: `the table has ${count} indexes; expected at most ${maxIndexes}` }
+  return {
+    because: `the table has ${count} indexes; expected at most ${maxIndexes}`,
+    requirement: 'few-indexes',
+  }
 }
 
 /** The scenario runs only some of the queries, so this compares the data that all of them read. */
@@ -51,25 +62,35 @@ function findChangedSale(run: Run): Witness | undefined {
   for (const expected of sales) {
     const { id } = expected
     const actual = stored.get(id)
-    if (!actual) return { because: `sale ${id} is missing; expected it to be stored` }
+    if (!actual)
+      return {
+        because: `sale ${id} is missing; expected it to be stored`,
+        requirement: 'sales-unchanged',
+      }
     const columns = Object.keys(expected) as (keyof Sale)[]
     const column = columns.find((name) => actual[name] !== expected[name])
     if (column === undefined) continue
-    return { because: `sale ${id} has ${column} ${actual[column]}; expected ${expected[column]}` }
+    return {
+      because: `sale ${id} has ${column} ${actual[column]}; expected ${expected[column]}`,
+      requirement: 'sales-unchanged',
+    }
   }
   const maxSales = rows + writes.length
   if (stored.size <= maxSales) return undefined
-  return { because: `the table has ${stored.size} sales; expected at most ${maxSales}` }
+  return {
+    because: `the table has ${stored.size} sales; expected at most ${maxSales}`,
+    requirement: 'sales-unchanged',
+  }
 }
 
 const unchangedSales = {
+  id: 'sales-unchanged',
   text: 'Old and new sales are stored unchanged. A customer can make the same purchase twice.',
-  told: ['is missing', 'sale ', 'sales; expected'],
 }
 
 const limitIndexes = (maxIndexes: number, initial: number) => ({
+  id: 'few-indexes',
   text: `The table has at most ${maxIndexes} indexes, including the primary key. It starts with ${initial}.`,
-  told: ['indexes; expected', 'getIndexStats'],
 })
 
 const constraints = [
@@ -105,8 +126,8 @@ function tuneQuery(goal: Goal): SharedFields {
     editable: ['lib/indexes.ts'],
     checklist: [
       {
+        id: 'few-pages',
         text: `Each \`${query}\` query runs in the database and accesses at most ${maxPages} pages, for old and new sales.`,
-        told: [`${query} accessed`],
       },
       limitIndexes(maxIndexes, 5),
     ],
@@ -171,10 +192,10 @@ export default [
     title: 'Serve three searches with one index',
     task: 'Staff search by customer, by customer and product, and by both of those and the day. Add one index that serves all three searches.',
     checklist: [
-      { text: '`byCustomer` accesses at most 10 pages.', told: ['byCustomer accessed'] },
+      { id: 'by-customer-pages', text: '`byCustomer` accesses at most 10 pages.' },
       {
+        id: 'by-product-pages',
         text: '`byCustomerProduct` and `byCustomerProductDay` each access at most 4 pages.',
-        told: ['byCustomerProduct'],
       },
       { ...limitIndexes(5, 4), trials: ['index-count'] },
     ],
@@ -186,9 +207,9 @@ export default [
     check: always(
       'one index serves the three searches by customer',
       (run) =>
-        findCostlyQuery(run, 'byCustomer', 10) ??
-        findCostlyQuery(run, 'byCustomerProduct', 4) ??
-        findCostlyQuery(run, 'byCustomerProductDay', 4) ??
+        forRequirement('by-customer-pages', findCostlyQuery(run, 'byCustomer', 10)) ??
+        forRequirement('by-product-pages', findCostlyQuery(run, 'byCustomerProduct', 4)) ??
+        forRequirement('by-product-pages', findCostlyQuery(run, 'byCustomerProductDay', 4)) ??
         (run.scenario === 'back-office' ? findExtraIndex(run, 5) : undefined) ??
         findChangedSale(run),
       {

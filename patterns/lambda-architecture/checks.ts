@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface StoredClick {
   position: number
   id: string
@@ -160,7 +162,11 @@ export default [
         .flatMap(({ event, payload: { id, viewer } }) =>
           clicks.some((click) => click.id === id && click.viewer === viewer)
             ? []
-            : { event, because: `${id} was acknowledged, but it has 0 rows; expected 1` },
+            : {
+                event,
+                because: `${id} was acknowledged, but it has 0 rows; expected 1`,
+                subject: id,
+              },
         )
     },
     { id: 'clicks-are-stored', role: 'invariant' },
@@ -172,7 +178,7 @@ export default [
       listPublications(run).flatMap(({ event, payload: { views, cutoff } }) => {
         const expected = countExactViews(run, cutoff)
         const because = `the batch view for cutoff ${cutoff} is ${views}; expected ${expected}`
-        return views === expected ? [] : { event, because }
+        return views === expected ? [] : { event, because, subject: `cutoff ${cutoff}` }
       }),
     { id: 'batch-views-are-exact', role: 'invariant' },
   ),
@@ -220,7 +226,13 @@ export default [
     (run) => {
       const failed = run.requests().filter((request) => !isOk(request))
       const because = `the number of failed requests is ${failed.length}; expected 0`
-      return failed[0] && { event: failed[0].event, because }
+      return (
+        failed[0] && {
+          event: failed[0].event,
+          because,
+          requirement: 'queries-succeed',
+        }
+      )
     },
     {
       id: 'requests-succeed',

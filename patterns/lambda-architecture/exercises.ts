@@ -4,6 +4,7 @@ import {
   delay,
   eventually,
   exercise,
+  forRequirement,
   pause,
   type Run,
   slow,
@@ -80,12 +81,15 @@ const findWrongRawSum = (run: Run): Witness | undefined =>
  */
 function findUnreportedOutage(run: Run): Witness | undefined {
   const outages = listOutages(run).filter(({ instance }) => instance.endsWith('speed'))
-  return findResponse(
-    run,
-    ({ sentMs, endMs, result }) =>
-      !result.degraded &&
-      outages.some(({ fromMs, untilMs }) => fromMs + maxLagMs <= sentMs && endMs! < untilMs) &&
-      'the response has degraded: false while the speed layer is unavailable; expected true',
+  return forRequirement(
+    'degraded-response',
+    findResponse(
+      run,
+      ({ sentMs, endMs, result }) =>
+        !result.degraded &&
+        outages.some(({ fromMs, untilMs }) => fromMs + maxLagMs <= sentMs && endMs! < untilMs) &&
+        'the response has degraded: false while the speed layer is unavailable; expected true',
+    ),
   )
 }
 
@@ -95,6 +99,8 @@ function findExpiredRows(run: Run): Witness | undefined {
   if (rows.length === 0) return undefined
   return {
     because: `the number of rows at or below cutoff ${cutoff} is ${rows.length}; expected 0`,
+    requirement: 'rows-expire',
+    subject: `cutoff ${cutoff}`,
   }
 }
 
@@ -130,7 +136,11 @@ function findPartialScan(run: Run): Witness | undefined {
       .flatMap(({ result }) => result.map((click: { position: number }) => click.position))
     const scanned = new Set(positions.filter((position) => position <= cutoff)).size
     if (scanned < cutoff)
-      return { event, because: `the job scanned ${scanned} clicks; expected all ${cutoff}` }
+      return {
+        event,
+        because: `the job scanned ${scanned} clicks; expected all ${cutoff}`,
+        highlights: [cutoff],
+      }
     previous = { cutoff, event }
   }
   return undefined
@@ -155,17 +165,35 @@ function findRetryStorm(run: Run): Witness | undefined {
     ({ from, outcome }) => from === 'batch' && outcome !== 'ok',
   ).length
   if (failed <= limits.failedCalls) return undefined
-  return { because: `${failed} calls from batch failed; expected at most ${limits.failedCalls}` }
+  return {
+    because: `${failed} calls from batch failed; expected at most ${limits.failedCalls}`,
+    requirement: 'few-failed-calls',
+  }
 }
 
 function findMissedLimit(run: Run): Witness | undefined {
   if (run.events('crash').some(({ instance }) => instance !== 'speed')) return undefined
-  const measurements: [name: string, actual: number, limit: number][] = [
-    ['the number of clicks that jobs read', countClicksRead(run), limits.clicksRead],
-    ['the age of the oldest omitted click in ms', measureStalenessMs(run), limits.stalenessMs],
+  const measurements: [name: string, actual: number, limit: number, requirement: string][] = [
+    [
+      'the number of clicks that jobs read',
+      countClicksRead(run),
+      limits.clicksRead,
+      'few-clicks-read',
+    ],
+    [
+      'the age of the oldest omitted click in ms',
+      measureStalenessMs(run),
+      limits.stalenessMs,
+      'fresh-response',
+    ],
   ]
   const missed = measurements.find(([, actual, limit]) => actual > limit)
-  return missed && { because: `${missed[0]} is ${missed[1]}; expected at most ${missed[2]}` }
+  return (
+    missed && {
+      because: `${missed[0]} is ${missed[1]}; expected at most ${missed[2]}`,
+      requirement: missed[3],
+    }
+  )
 }
 
 const freshnessRule = {
@@ -213,8 +241,8 @@ export default [
         checks: ['handover-is-exact', 'watched-two-numbers', 'nothing-both-numbers'],
       },
       {
+        id: 'rows-expire',
         text: 'Each `expire` call removes the rows that the batch view includes, even if newer clicks have arrived.',
-        told: ['at or below cutoff'],
       },
     ],
     constraints: [
@@ -257,13 +285,13 @@ export default [
     task: 'Queries fail while the speed layer is down, and they occasionally return too few views just after a batch job. Fix both defects in `serving.ts`.',
     checklist: [
       {
+        id: 'queries-succeed',
         text: 'Every query succeeds within 1 s, even if the speed layer crashes, pauses, or loses its database connection.',
         checks: ['merge-is-correct', 'requests-succeed', 'failed-requests'],
-        told: ['a query took', 'failed'],
       },
       {
+        id: 'degraded-response',
         text: 'If the speed layer is unavailable, the response is the latest batch view, with `degraded: true` and `through` equal to `cutoff`.',
-        told: ['degraded: false'],
       },
       {
         text: 'Otherwise, it is a correct sum with `degraded: false`, even if a job finishes during the query.',
@@ -309,11 +337,14 @@ export default [
       (run) =>
         findWrongRawSum(run) ??
         findUnreportedOutage(run) ??
-        findResponse(
-          run,
-          ({ latencyMs = 0 }) =>
-            latencyMs > limits.responseMs &&
-            `a query took ${Math.ceil(latencyMs)} ms; expected at most ${limits.responseMs} ms`,
+        forRequirement(
+          'queries-succeed',
+          findResponse(
+            run,
+            ({ latencyMs = 0 }) =>
+              latencyMs > limits.responseMs &&
+              `a query took ${Math.ceil(latencyMs)} ms; expected at most ${limits.responseMs} ms`,
+          ),
         ),
       { id: 'merge-is-correct', role: 'invariant' },
     ),
@@ -338,8 +369,8 @@ export default [
     constraints: [
       freshnessRule,
       {
+        id: 'rows-expire',
         text: 'Each `expire` call still deletes the expired rows from `recent_clicks`.',
-        told: ['at or below cutoff'],
       },
       'No click is lost if the speed layer or its database restarts.',
     ],
@@ -380,12 +411,12 @@ export default [
     task: 'While the speed layer is down, the count is only as recent as the last batch view, and jobs run 3 s apart. Change the scheduling in `batch.ts`. About 60 clicks arrive during the first 2.7 s, and a scan takes 12 ms per click.',
     checklist: [
       {
+        id: 'fresh-response',
         text: 'Every response includes each click that is 2.2 s old, even if the speed layer crashes or pauses.',
-        told: ['oldest omitted click'],
       },
       {
+        id: 'few-clicks-read',
         text: 'All jobs together read at most 190 clicks from the dataset.',
-        told: ['clicks that jobs read'],
       },
       {
         text: 'A batch view eventually includes every click, even one that arrives much later.',
@@ -398,8 +429,8 @@ export default [
       },
       'After a crash of a service other than the speed layer, the limits on age and on reads do not apply.',
       {
+        id: 'few-failed-calls',
         text: 'At most 80 of your calls fail during an outage of 3 s.',
-        told: ['calls from batch failed'],
       },
       'You can ignore `batchMs`.',
     ],

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const requestTimeoutMs = 1_000
 export const initialServers = ['server#1', 'server#2', 'server#3', 'server#4']
 
@@ -140,7 +142,7 @@ export function findWorseChoice(
       const describe = (server: string) =>
         `${server} (${count(server)} in flight, weight ${getWeight(run, server)})`
       const because = `The balancer chose ${describe(to)}. Expected a less loaded server, such as ${describe(better)}.`
-      return { event, because }
+      return { event, because, subject: [better, to] }
     }
     open.push({
       to,
@@ -178,7 +180,7 @@ export function findSessionMove(run: Run): Witness | undefined {
     const joined = added.find(({ instance }) => instance === call.to)
     if (joined && last.sentMs <= joined.atMs + run.knobs.checkEveryMs + 250) continue
     const because = `A session moved from ${last.to} to ${call.to}. Expected it to stay, because ${last.to} was healthy and ${call.to} had not just joined.`
-    return { event: call.event, because, related: [last.event] }
+    return { event: call.event, because, subject: [call.to, last.to], related: [last.event] }
   }
   return undefined
 }
@@ -221,7 +223,12 @@ export function findUnsafeRetry(run: Run): Witness | undefined {
     const [first, second] = [attempts[index], attempts[index + 1]]
     if (first === undefined || second === undefined) continue
     const because = `The balancer sent a request to ${second.to} although ${first.to} may have processed it (outcome: ${first.outcome}). Expected a retry only after a refused connection.`
-    return { event: second.event, because, related: [first.event] }
+    return {
+      event: second.event,
+      because,
+      requirement: 'other-errors-returned',
+      related: [first.event],
+    }
   }
   return undefined
 }
@@ -239,7 +246,7 @@ export function findAvoidableFailure(run: Run): Witness | undefined {
     )
     if (available === undefined) continue
     const because = `A request failed with the error "${request.error}". Expected a response, because ${available} had neither refused nor failed the request.`
-    return { event: request.endEvent, because }
+    return { event: request.endEvent, because, requirement: 'retries-refusal', subject: available }
   }
   return undefined
 }

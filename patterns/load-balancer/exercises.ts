@@ -45,19 +45,19 @@ function findWrongAttempt(run: Run): Witness | undefined {
     for (const [index, { to, event, sentMs, outcome, endMs = run.endMs }] of attempts.entries()) {
       if (attempts.findIndex((other) => other.to === to) < index) {
         const because = `The balancer sent the same request to ${to} twice. Expected at most one attempt per server.`
-        return { event, because }
+        return { event, because, requirement: 'retries-refusal' }
       }
       const delayMs = sentMs - (attempts[index - 1]?.endMs ?? sentMs)
       if (delayMs > maxRetryDelayMs) {
         const because = `The balancer waited ${formatMs(delayMs)} before a retry. Expected at most ${maxRetryDelayMs} ms.`
-        return { event, because }
+        return { event, because, requirement: 'prompt-retry' }
       }
       const waitMs = endMs - sentMs
       const isTooLong = waitMs > requestTimeoutMs + 1 && !hasBalancerCrash(run)
       const gaveUp = outcome === 'timeout' || outcome === 'aborted'
       if (isTooLong || (gaveUp && waitMs < requestTimeoutMs - 1)) {
         const because = `The balancer waited ${formatMs(waitMs)} for ${to}. Expected a timeout of ${requestTimeoutMs} ms.`
-        return { event, because }
+        return { event, because, requirement: 'keeps-timeout' }
       }
     }
   }
@@ -74,13 +74,18 @@ function findMissingError(run: Run): Witness | undefined {
     const waitMs = (request.endMs ?? run.endMs) - last.endMs
     if (waitMs > maxErrorDelayMs) {
       const because = `A client was still waiting ${formatMs(waitMs)} after its last attempt had failed (outcome: ${last.outcome}). Expected it to receive the error immediately.`
-      return { event: last.endEvent, because }
+      return { event: last.endEvent, because, requirement: 'other-errors-returned' }
     }
     // If all servers refuse a request, the answer can choose the error message.
     if (request.outcome !== 'failed' || last.outcome === 'refused') continue
     if (request.error?.includes(last.error ?? '')) continue
     const because = `A client received the error "${request.error}". Expected the error from the call to ${last.to}, "${last.error}".`
-    return { event: request.endEvent, because }
+    return {
+      event: request.endEvent,
+      because,
+      requirement: 'other-errors-returned',
+      subject: last.to,
+    }
   }
   return undefined
 }
@@ -98,7 +103,7 @@ function findCallAfterRefusal(run: Run): Witness | undefined {
     const next = calls.find((other) => other.to === to && other.event > endEvent)
     if (next === undefined || next.event > (restart?.event ?? Infinity)) continue
     const because = `${to} received a request ${formatMs(next.sentMs - endMs!)} after it had refused a connection. Expected it to be out of rotation.`
-    return { event: next.event, because }
+    return { event: next.event, because, requirement: 'refusing-server-removed', subject: to }
   }
   return undefined
 }
@@ -123,7 +128,7 @@ function findWrongRetryTarget(
   )
   if (before === undefined || after === undefined) return undefined
   const because = `The balancer retried a request on ${retry.to}. Expected the choice of the configured algorithm (${algorithm}), which prefers ${after}.`
-  return { event: retry.event, because }
+  return { event: retry.event, because, requirement: 'retry-uses-algorithm' }
 }
 
 /**
@@ -172,7 +177,7 @@ function findWrongRotation(run: Run): Witness | undefined {
     const untried = healthy.find((server) => !tried.includes(server))
     if (isOut && untried) {
       const because = `${to} received a request although it had not passed a health check since it was removed. Expected a server such as ${untried}, which passed its last health check and has not refused a connection since.`
-      return { event, because }
+      return { event, because, requirement: 'retry-uses-algorithm' }
     }
     if (earlier.length > 0) {
       // An answer need not notice a server that entered the rotation during the request.
@@ -188,7 +193,7 @@ function findWrongRotation(run: Run): Witness | undefined {
       skips.set(server, skipped)
       if (skipped <= maxSkippedRequests) continue
       const because = `Round robin skipped ${server} for ${skipped} consecutive requests. Expected it to be in rotation, because it passed its last health check and has not refused a connection since.`
-      return { event, because }
+      return { event, because, requirement: 'healthy-server-stays', subject: server }
     }
   }
   return undefined
@@ -235,7 +240,7 @@ function findRemovedServers(run: Run): Witness[] {
       skipped = to === server || isExcused ? 0 : skipped + 1
       if (skipped <= maxSkippedRequests) continue
       const because = `Round robin skipped ${server} for ${skipped} consecutive requests. Expected it to be in rotation, because it had no outage longer than ${maxShortPauseMs} ms in the last ${formatMs(detectionMs)}.`
-      return [{ event, because }]
+      return [{ event, because, requirement: 'healthy-server-stays', subject: server }]
     }
     return []
   })
@@ -257,7 +262,7 @@ function findHealthCheckProblem(run: Run): Witness | undefined {
   const late = listLastCallsInOutages(run).find(({ afterMs }) => afterMs > detectionMs)
   if (late) {
     const because = `${late.server} still received a request ${formatMs(late.afterMs)} after it stopped responding. Expected at most ${formatMs(detectionMs)}.`
-    return { event: late.event, because }
+    return { event: late.event, because, requirement: 'dead-server-removed', subject: late.server }
   }
   const forwarded = new Set(
     listForwardedRequests(run).flatMap(({ attempts }) => attempts.map(({ event }) => event)),
@@ -268,7 +273,12 @@ function findHealthCheckProblem(run: Run): Witness | undefined {
   for (const [server, calls] of Map.groupBy(probes, ({ to }) => to)) {
     if (calls.length <= limit) continue
     const because = `${server} received ${calls.length} health checks. Expected at most ${limit}, which is two per interval.`
-    return { event: calls[limit]!.event, because }
+    return {
+      event: calls[limit]!.event,
+      because,
+      requirement: 'few-health-checks',
+      subject: server,
+    }
   }
   return undefined
 }
@@ -314,7 +324,11 @@ function findAffinityProblem(run: Run): Witness | undefined {
     const count = countSessions(calls.filter(({ to }) => to === server))
     const limit = Math.floor(0.75 * total)
     if (count >= 1 && count <= limit) continue
-    return { because: `${server} served ${count} of ${total} sessions. Expected 1 to ${limit}.` }
+    return {
+      because: `${server} served ${count} of ${total} sessions. Expected 1 to ${limit}.`,
+      requirement: 'sessions-spread',
+      subject: server,
+    }
   }
   const inconsistent = findInconsistentChoice(run)
   if (inconsistent) return inconsistent
@@ -324,7 +338,13 @@ function findAffinityProblem(run: Run): Witness | undefined {
     1,
     ({ payload }) => !payload?.session,
   )
-  return uneven && { ...uneven, because: `Among requests without a session, ${uneven.because}` }
+  return (
+    uneven && {
+      ...uneven,
+      because: `Among requests without a session, ${uneven.because}`,
+      requirement: 'round-robin-without-session',
+    }
+  )
 }
 
 const pauseBriefly = (server: string, atMs: number) =>
@@ -346,10 +366,10 @@ export default [
     title: 'Take a dead server out of rotation',
     task: '`checkHealth` counts failed health checks but never acts on them, so the dead server keeps receiving requests. Finish it.',
     checklist: [
-      { text: 'The dead server leaves the rotation.', told: ['after it stopped responding'] },
+      { id: 'dead-server-removed', text: 'The dead server leaves the rotation.' },
       {
+        id: 'healthy-server-stays',
         text: 'A server that misses only one check stays in rotation.',
-        told: ['Round robin skipped'],
       },
     ],
     hint: 'Compare `failures` with `unhealthyThreshold`.',
@@ -374,19 +394,19 @@ export default [
     task: 'One failed health check takes a server out of rotation, so a short pause costs a quarter of the capacity. Change the health checks so that they tolerate pauses.',
     checklist: [
       {
+        id: 'healthy-server-stays',
         text: 'A server stays in rotation if it is slow or pauses for up to 400 ms, even repeatedly.',
-        told: ['Round robin skipped'],
       },
       {
+        id: 'dead-server-removed',
         text: 'A silent server receives no requests after two intervals of `checkEveryMs` plus 250 ms, even if the balancer restarts.',
-        told: ['after it stopped responding'],
       },
     ],
     constraints: [
       'A new or recovered server is in rotation within two intervals plus 250 ms.',
       {
+        id: 'few-health-checks',
         text: 'On average, each server receives at most two health checks per interval.',
-        told: ['two per interval'],
       },
       'Between two pauses, a server runs for at least one interval. Grading uses intervals from 300 to 1,000 ms.',
     ],
@@ -520,32 +540,32 @@ export default [
     task: 'After a server process crashes, clients receive errors until the next health check. Make the balancer handle a refused connection, which is a `CallError` with the code `refused`.',
     checklist: [
       {
+        id: 'retries-refusal',
         text: 'A refused request goes to another server, and it fails only if every registered server has refused it.',
-        told: ['had neither refused nor failed', 'twice'],
       },
       {
+        id: 'refusing-server-removed',
         text: 'The refusing server leaves the rotation immediately.',
-        told: ['after it had refused a connection'],
       },
       {
+        id: 'other-errors-returned',
         text: 'Every other error reaches the client without a retry.',
-        told: ['may have processed it', 'A client'],
       },
     ],
     constraints: [
       {
+        id: 'prompt-retry',
         text: 'A retry starts within 10 ms, and each server is tried at most once per request.',
-        told: ['before a retry'],
       },
       {
+        id: 'retry-uses-algorithm',
         text: 'The configured algorithm chooses the server for a retry, and it prefers servers in rotation.',
-        told: ['configured algorithm', 'had not passed a health check'],
       },
       {
+        id: 'healthy-server-stays',
         text: 'All other decisions about health are left to the health checks.',
-        told: ['Round robin skipped'],
       },
-      { text: 'The timeout is 1 s per attempt.', told: ['Expected a timeout'] },
+      { id: 'keeps-timeout', text: 'The timeout is 1 s per attempt.' },
       {
         text: 'Requests and responses are forwarded unchanged.',
         checks: ['responses-are-unchanged'],
@@ -662,12 +682,15 @@ export default [
         text: 'If a server fails or is shut down, only its own sessions move. If one joins or recovers, sessions move only to it, as soon as it is in rotation.',
       },
       {
+        id: 'sessions-spread',
         text: 'Each server, including one that joins later, serves some of the sessions and at most 75% of them.',
-        told: ['sessions. Expected 1 to'],
       },
     ],
     constraints: [
-      { text: 'Requests without a session still use round robin.', told: ['without a session'] },
+      {
+        id: 'round-robin-without-session',
+        text: 'Requests without a session still use round robin.',
+      },
       'The other algorithms are unchanged. Grading uses up to six servers.',
     ],
     success:

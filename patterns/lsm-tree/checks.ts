@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export type Entry = [key: string, value: number | null]
 
 export const listWrites = (run: Run): CallView[] =>
@@ -45,7 +47,7 @@ export function findWrongReads(run: Run): Witness[] {
       if (valid.includes(value)) continue
       const expected = valid.map((it) => it ?? 'no value').join(' or ')
       const because = `a ${method} returned ${value ?? 'no value'} for ${key}; expected ${expected}`
-      return { event, subject: key, because }
+      return { event, subject: key, because, highlights: [String(value)] }
     }
     if (!isScan) return []
     const actual = result.map(([key]: Entry) => key).join(', ')
@@ -59,7 +61,7 @@ function findCostlyReads(run: Run): Witness[] {
   return run.requests('get').flatMap((read) => {
     const { length } = listOpened(run, read)
     const because = `a read of ${read.payload.key} opened ${length} files; expected at most 4`
-    return length > 4 ? { event: read.lastEvent, because } : []
+    return length > 4 ? { event: read.lastEvent, because, subject: read.payload.key } : []
   })
 }
 

@@ -9,12 +9,19 @@ function findBadMerges(run: Run): Witness[] {
   return listTables(run).flatMap(({ event, name, entries }) => {
     const isOldest = oldestFiles.some((file) => file.name === name && file.level > 0)
     return entries.flatMap(([key, value], index) => {
-      const report = (text: string) => ({ event, subject: key, because: `${name} has ${text}` })
+      const report = (text: string, requirement?: string) => ({
+        event,
+        subject: [key, name],
+        because: `${name} has ${text}`,
+        requirement,
+      })
       const previous = entries[index - 1]?.[0] ?? ''
-      if (previous === key) return report(`several entries for ${key}; expected one`)
-      if (previous > key) return report(`${key} after ${previous}; expected sorted keys`)
+      if (previous === key)
+        return report(`several entries for ${key}; expected one`, 'sorted-unique-keys')
+      if (previous > key)
+        return report(`${key} after ${previous}; expected sorted keys`, 'sorted-unique-keys')
       if (value !== null || !isOldest) return []
-      return report(`a tombstone for ${key}, although no older file remains`)
+      return report(`a tombstone for ${key}, although no older file remains`, 'drops-tombstones')
     })
   })
 }
@@ -29,7 +36,7 @@ function findNeedlessFiles(run: Run): Witness[] {
       const range = `whose keys run from ${keys[0]} to ${keys.at(-1)}`
       return {
         event,
-        subject: name,
+        subject: [name, to, from, keys.at(-1), keys[0]],
         because: `a scan of ${from} to ${to} opened ${name}, ${range}`,
       }
     }),
@@ -62,8 +69,8 @@ export default [
     title: 'Reclaim space during compaction',
     task: 'This compaction copies every entry, so it never frees any space. Change `merge` in `lib/merge.ts` so that it keeps only the entries that reads still need.',
     checklist: [
-      { text: 'A merged file is sorted and has one entry per key.', told: ['several', 'sorted'] },
-      { text: 'It has no tombstones if no older file remains.', told: ['tombstone'] },
+      { id: 'sorted-unique-keys', text: 'A merged file is sorted and has one entry per key.' },
+      { id: 'drops-tombstones', text: 'It has no tombstones if no older file remains.' },
       {
         text: 'Reads return the latest value, and deleted keys stay deleted.',
         checks: ['latest-value'],

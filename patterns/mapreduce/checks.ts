@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 type Pair = [key: string, value: unknown]
 export interface Input {
   job: string
@@ -104,15 +106,25 @@ export function findWrongValue(run: JobRun, oracle: Oracle): Witness | undefined
   const because = `the result for ${key} is ${JSON.stringify(value)}; expected ${expectedText}`
   // Messages display rounded numbers, which can hide a small difference.
   const difference = Math.abs(Number(value) - Number(expected.get(key)))
-  if (typeof value !== 'number' || !(difference < 0.001)) return { because }
-  return { because: `${because} without rounding (a difference of ${difference.toExponential(0)})` }
+  if (typeof value !== 'number' || !(difference < 0.001))
+    return { because, requirement: ['correct-totals', 'correct-averages'], subject: key }
+  return {
+    because: `${because} without rounding (a difference of ${difference.toExponential(0)})`,
+    requirement: ['correct-totals', 'correct-averages'],
+    subject: key,
+  }
 }
 
 export function findMissingOrRepeatedKey(run: JobRun, oracle: Oracle): Witness | undefined {
   for (const pairs of listResults(run)) {
     for (const key of oracle(getRequest(run).payload).keys()) {
       const count = pairs.filter(([other]) => other === key).length
-      if (count !== 1) return { because: `${key} occurs ${count} times in the result; expected 1` }
+      if (count !== 1)
+        return {
+          because: `${key} occurs ${count} times in the result; expected 1`,
+          requirement: ['correct-totals', 'correct-averages'],
+          subject: key,
+        }
     }
   }
   return undefined
@@ -188,7 +200,9 @@ function findNeedlessReruns(run: JobRun, method: string): Witness[] {
     if (mayLackCheckpoint || wasAbandoned || (method === 'map' && wasUnavailable)) return []
     const repetition = `${rerun.to} repeated ${method} task ${rerun.payload.n}`
     const because = `${repetition}, although the output of ${earlier.to} was available`
-    return [{ event: rerun.event, because }]
+    return [
+      { event: rerun.event, because, subject: [`task ${rerun.payload.n}`, earlier.to, rerun.to] },
+    ]
   })
 }
 

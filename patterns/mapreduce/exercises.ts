@@ -24,7 +24,10 @@ const slowDown = (worker: string, fromMs: number): Trial => ({
 function findExcessiveBackup(run: JobRun): Witness | undefined {
   const count = countExtraAttempts(run)
   if (count > limits.extraAttempts)
-    return { because: `there were ${count} extra attempts; expected at most 6` }
+    return {
+      because: `there were ${count} extra attempts; expected at most 6`,
+      requirement: 'few-attempts',
+    }
   for (const method of ['map', 'reduce']) {
     const attempts = run.calls('worker', method)
     for (const { event, payload } of attempts) {
@@ -33,6 +36,8 @@ function findExcessiveBackup(run: JobRun): Witness | undefined {
         return {
           event,
           because: `${method} task ${payload.n} had ${length} attempts; expected at most 2`,
+          requirement: 'few-attempts',
+          subject: `task ${payload.n}`,
         }
     }
   }
@@ -46,10 +51,15 @@ function findSlowJob(run: JobRun): Witness | undefined {
   const [slowest] = ['map', 'reduce']
     .flatMap((method) => run.calls('worker', method))
     .sort((a, b) => b.waitedMs - a.waitedMs)
-  if (!slowest) return { because }
+  if (!slowest) return { because, requirement: 'fast-job' }
   const { event, method, payload, to, waitedMs } = slowest
   const attempt = `${method} task ${payload.n} on ${to}, with ${Math.round(waitedMs)} ms`
-  return { event, because: `${because}. The longest attempt was ${attempt}` }
+  return {
+    event,
+    because: `${because}. The longest attempt was ${attempt}`,
+    requirement: 'fast-job',
+    subject: [`task ${payload.n}`, to],
+  }
 }
 
 function computeAverages(input: Input): Map<string, unknown> {
@@ -71,10 +81,15 @@ function findLargeShuffle(run: JobRun): Witness | undefined {
       return {
         event,
         because: `a reducer fetched ${pairs.length} pairs for ${splits} splits; expected at most one pair per split`,
+        requirement: 'one-small-pair',
       }
     const length = Math.max(0, ...pairs.map(([, value]) => JSON.stringify(value ?? null).length))
     if (length > limits.valueLength)
-      return { event, because: `a value has ${length} characters; expected at most 100` }
+      return {
+        event,
+        because: `a value has ${length} characters; expected at most 100`,
+        requirement: 'one-small-pair',
+      }
   }
   return undefined
 }
@@ -83,7 +98,11 @@ function findUnsortedKey(run: JobRun): Witness | undefined {
   const keys = listPartitions(run).flatMap((pairs) => pairs.map(([key]) => key))
   const index = keys.findIndex((key, i) => i > 0 && key < keys[i - 1]!)
   if (index < 0) return undefined
-  return { because: `${keys[index]} follows ${keys[index - 1]}; expected alphabetical order` }
+  return {
+    because: `${keys[index]} follows ${keys[index - 1]}; expected alphabetical order`,
+    requirement: 'sorted-partitions',
+    subject: [keys[index], keys[index - 1]],
+  }
 }
 
 function findOversizedPartition(run: JobRun): Witness | undefined {
@@ -98,6 +117,7 @@ function findOversizedPartition(run: JobRun): Witness | undefined {
   const percent = (share: number): string => `${(100 * share).toFixed(1)}%`
   return {
     because: `one partition has ${percent(largest)} of the input words; expected at most ${percent(limit)}`,
+    requirement: 'balanced-partitions',
   }
 }
 
@@ -110,10 +130,16 @@ function findBadPartitioning(run: JobRun): Witness | undefined {
       return {
         event,
         because: `the counts of ${key} went to ${length} reducers, so each has a partial total; expected one reducer`,
+        requirement: 'correct-totals',
+        subject: key,
       }
   }
   if (partitions.filter((keys) => keys.length > 0).length !== 1) return undefined
-  return { event, because: 'one reducer received every word; expected several to share the work' }
+  return {
+    event,
+    because: 'one reducer received every word; expected several to share the work',
+    requirement: 'several-reducers',
+  }
 }
 
 /** Finds a reducer that was sent to map output from before a failed heartbeat of its worker. */
@@ -129,6 +155,8 @@ function findOutdatedLocation(run: JobRun): Witness | undefined {
         return {
           event,
           because: `the master sent a reducer to fetch map task ${n} from ${to}, which had failed a heartbeat; expected the task to run again first`,
+          requirement: 'reruns-map-tasks',
+          subject: [`task ${n}`, to],
         }
     }
   }
@@ -146,11 +174,11 @@ export default [
     task: '`partitionOf` assigns pairs to the reducers in turn, so the result lists a word several times with partial totals. Fix it.',
     checklist: [
       {
+        id: 'correct-totals',
         text: 'Each word has one correct total.',
         checks: ['words-are-partitioned', 'result-loop-over-whole', 'no-key-missing-none'],
-        told: ['partial total', 'the result for', 'times in the result'],
       },
-      { text: 'Several reducers share the words.', told: ['received every word'] },
+      { id: 'several-reducers', text: 'Several reducers share the words.' },
     ],
     hint: 'Every worker must choose the same number, from 0 to `partitions - 1`, for the same key.',
     success:
@@ -175,8 +203,8 @@ export default [
     task: 'This master retries a task that fails, but it never repeats a completed one, so a job cannot finish after a worker has lost its disk. Change the scheduler so that it can.',
     checklist: [
       {
+        id: 'reruns-map-tasks',
         text: 'After a failed heartbeat, the completed map tasks of that worker run again before any further reduce task starts.',
-        told: ['failed a heartbeat'],
       },
       {
         text: 'The job finishes, even if the worker restarts between two heartbeats.',
@@ -222,12 +250,12 @@ export default [
     task: 'In this version, the `coins` program must return the average value of a coin in each bag. Its results are wrong when the combiner is on. Make them correct.',
     checklist: [
       {
+        id: 'correct-averages',
         text: 'The result has the name of each bag as a key, and its unrounded average in cents as the value.',
-        told: ['the result for', 'times in the result'],
       },
       {
+        id: 'one-small-pair',
         text: 'With the combiner on, each split sends at most one pair, whose value has at most 100 characters as JSON.',
-        told: ['one pair per split', 'expected at most 100'],
       },
     ],
     constraints: [
@@ -272,12 +300,12 @@ export default [
     task: 'Each partition is sorted, but their concatenation is not. Change `partitionOf` so that it is. In this version, the function also receives a sample of the input words.',
     checklist: [
       {
+        id: 'sorted-partitions',
         text: 'Every key in a partition sorts before every key in the next one.',
-        told: ['alphabetical order'],
       },
       {
+        id: 'balanced-partitions',
         text: 'A partition holds at most 15 percentage points more than an equal share of the input words, counting repetitions.',
-        told: ['of the input words'],
       },
       {
         text: 'The job finishes with the correct result, even if the sample lacks some keys.',
@@ -320,12 +348,12 @@ export default [
     task: 'The job waits for one slow worker while the others are idle. Change `selectTask` so that a slow worker no longer delays it.',
     checklist: [
       {
+        id: 'fast-job',
         text: 'The job takes at most 400 ms, whichever of the three workers is slow and whether it slows down in the map phase or in the reduce phase.',
-        told: ['at most 400 ms'],
       },
       {
+        id: 'few-attempts',
         text: 'Unless a process crashes, each task has at most two attempts, and the job has at most six attempts more than it has tasks.',
-        told: ['attempts; expected'],
       },
     ],
     constraints: [

@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import { courseCount, initialStars, refreshMs, topics } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Course {
   id: number
   title: string
@@ -89,33 +91,47 @@ export function findRankingError(
   read: CallView,
   cutoffMs: number,
   untilMs = read.endMs!,
-): string | undefined {
+): Witness | undefined {
   const { topic } = read.payload
   // One exercise wraps the list in an object.
   const listed: Course[] = read.result?.courses ?? read.result
   const count = Array.isArray(listed) ? new Set(listed.map((it) => it?.id)).size : 0
-  if (count !== 5 || listed.length !== 5) return `${topic} lists ${count} courses; expected 5`
+  if (count !== 5 || listed.length !== 5)
+    return { because: `${topic} lists ${count} courses; expected 5` }
   const ids = courseIds.filter((id) => topics[id % 4] === topic)
   const totalsOf = (id: number): Totals[] => listPossibleTotals(run, id, cutoffMs, untilMs)
   for (const [index, { id, title, reviews, rating }] of listed.entries()) {
     if (!ids.includes(id) || title !== `Course ${id}`)
-      return `${topic} lists ID ${id} with the title ${title}; expected a course of that topic`
+      return {
+        because: `${topic} lists ID ${id} with the title ${title}; expected a course of that topic`,
+      }
     const totals = totalsOf(id)
     const matches = (it: Totals): boolean =>
       it.reviews === reviews && Math.abs(it.stars / it.reviews - rating) < tolerance
     if (!totals.some(matches)) {
       const expected = describe(totals[0]!.reviews, totals[0]!.stars / totals[0]!.reviews)
-      return `course ${id} shows ${describe(reviews, rating)}; expected ${expected}`
+      return {
+        because: `course ${id} shows ${describe(reviews, rating)}; expected ${expected}`,
+        subject: `course ${id}`,
+      }
     }
     if (index > 0 && rating > listed[index - 1]!.rating + tolerance)
-      return `course ${id} follows a course with a lower rating; expected descending order`
+      return {
+        because: `course ${id} follows a course with a lower rating; expected descending order`,
+        subject: `course ${id}`,
+      }
   }
   const omitted = ids.find(
     (id) =>
       !listed.some((course) => course.id === id) &&
       totalsOf(id).every(({ reviews, stars }) => stars / reviews > listed[4]!.rating + tolerance),
   )
-  return omitted ? `${topic} omits course ${omitted}; expected it among the best five` : undefined
+  return omitted
+    ? {
+        because: `${topic} omits course ${omitted}; expected it among the best five`,
+        subject: `course ${omitted}`,
+      }
+    : undefined
 }
 
 function findIncorrectReads(
@@ -124,8 +140,8 @@ function findIncorrectReads(
   reads = listReads(run),
 ): Witness[] {
   return reads.flatMap((read) => {
-    const because = findRankingError(run, read, cutoffMs(read))
-    return because ? { event: read.endEvent, because } : []
+    const witness = findRankingError(run, read, cutoffMs(read))
+    return witness ? { ...witness, event: read.endEvent } : []
   })
 }
 
@@ -146,7 +162,7 @@ export function findDrift(run: Run): Witness | undefined {
       if (reviews === stars.length && Math.abs(rating - average) < tolerance) continue
       const expected = `${describe(stars.length, average)}, as in the base tables`
       const because = `course ${id} shows ${describe(reviews, rating)}; expected ${expected}`
-      return { event: read.endEvent, because }
+      return { event: read.endEvent, because, subject: `course ${id}` }
     }
   }
   return undefined

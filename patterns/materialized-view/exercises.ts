@@ -48,14 +48,14 @@ function findNeedlessRefresh(run: Run): Witness | undefined {
     const idleMs = Math.round(atMs - idleFromMs)
     if (idleMs > maxStalenessMs(run)) {
       const because = `the reviews were scanned ${idleMs} ms after the last write or recovery; expected no scan after ${maxStalenessMs(run)} ms`
-      return { event, because }
+      return { event, because, requirement: 'few-scans' }
     }
     const gapMs = Math.round(atMs - (scans[index - 1]?.atMs ?? Number.NEGATIVE_INFINITY))
     // A refresh can be late because it waits for other transactions. In the trials with faults,
     // a retry or a second instance can scan sooner.
     if (hasNoFaults(run) && gapMs < 0.75 * run.knobs.everyMs) {
       const because = `two scans were ${gapMs} ms apart; expected about ${run.knobs.everyMs} ms`
-      return { event, because }
+      return { event, because, requirement: 'few-scans' }
     }
   }
   return undefined
@@ -70,21 +70,39 @@ function findEarliestRefreshMs(run: Run, read: CallView): number {
   return Math.max(0, ...writes.map(({ sentMs }) => sentMs))
 }
 
-function findTimestampError(run: Run, read: CallView): string | undefined {
+function findTimestampError(run: Run, read: CallView): Witness | undefined {
   const { asOf, courses } = read.result ?? {}
   if (!Number.isFinite(asOf) || !Array.isArray(courses))
-    return 'the response lacks a numeric `asOf` or an array `courses`; expected both'
+    return { because: 'the response lacks a numeric `asOf` or an array `courses`; expected both' }
   const asOfMs = asOf - epochMs
   const subject = `\`asOf\` is ${Math.round(asOfMs)} ms after the start of the run`
   const earliestMs = Math.floor(findEarliestRefreshMs(run, read))
-  if (asOfMs < earliestMs) return `${subject}; expected at least ${earliestMs} ms`
-  if (asOfMs > read.endMs! + 1) return `${subject}; expected at most ${Math.ceil(read.endMs!)} ms`
+  if (asOfMs < earliestMs)
+    return {
+      because: `${subject}; expected at least ${earliestMs} ms`,
+      requirement: 'valid-timestamp',
+    }
+  if (asOfMs > read.endMs! + 1)
+    return {
+      because: `${subject}; expected at most ${Math.ceil(read.endMs!)} ms`,
+      requirement: 'valid-timestamp',
+    }
   const error = findRankingError(run, read, asOfMs - 1)
-  if (error) return `${subject}, but an earlier write is missing: ${error}`
+  if (error)
+    return {
+      because: `${subject}, but an earlier write is missing: ${error.because}`,
+      requirement: 'includes-earlier-writes',
+      subject: error.subject,
+    }
   // A refresh can wait for other transactions before it reads the reviews.
   const latestMs = asOfMs + 2 * refreshMs(run.knobs)
   const laterError = findRankingError(run, read, asOfMs - 1, latestMs)
-  return laterError && `${subject}, but the ranking comes from a later refresh: ${laterError}`
+  if (!laterError) return undefined
+  return {
+    because: `${subject}, but the ranking comes from a later refresh: ${laterError.because}`,
+    requirement: 'valid-timestamp',
+    subject: laterError.subject,
+  }
 }
 
 const measureWritePages = (run: Run): number =>
@@ -95,7 +113,7 @@ function findExpensiveMaintenance(run: Run): Witness | undefined {
   const pages = Math.max(measureWritePages(run), scan?.payload.pages ?? 0)
   if (pages <= maxPages) return undefined
   const because = `maintaining the table accessed ${pages} pages; expected at most ${maxPages}`
-  return { event: scan?.event, because }
+  return { event: scan?.event, because, requirement: 'cheap-maintenance' }
 }
 
 /** Stops one of two instances between the last write and the next refresh. */
@@ -182,8 +200,8 @@ export default [
     task: 'The scheduled refresh scans all reviews even if nothing has changed. Change `lib/ratings.ts` so that these scans stop once the view includes the last write.',
     checklist: [
       {
+        id: 'few-scans',
         text: 'The scans stop after the last write, and an instance scans at most once per `everyMs`.',
-        told: ['were scanned', 'two scans'],
       },
       {
         text: 'Without faults, new, edited, and deleted reviews still appear within `everyMs` plus the duration of two refreshes.',
@@ -243,12 +261,12 @@ export default [
     task: 'Clients cannot tell how stale a ranking is. Change `lib/ratings.ts` so that `top` returns `{ asOf, courses }`, where `courses` is the current response and `asOf` is a timestamp in the format of `Date.now()`.',
     checklist: [
       {
+        id: 'includes-earlier-writes',
         text: 'The ranking includes every write that was acknowledged before `asOf`.',
-        told: ['an earlier write is missing'],
       },
       {
+        id: 'valid-timestamp',
         text: 'The timestamp is not in the future or earlier than the start of the last completed refresh or rebuild, including one that completes before the request reads the ranking.',
-        told: ['expected at least', 'expected at most', 'a later refresh'],
       },
       {
         text: 'These rules apply to all three policies, after a restart or a failed refresh, and with two instances.',
@@ -270,8 +288,8 @@ export default [
       'every ranking reports the time of its data',
       (run) =>
         listReads(run).flatMap((read) => {
-          const because = findTimestampError(run, read)
-          return because ? { event: read.endEvent, because } : []
+          const witness = findTimestampError(run, read)
+          return witness ? { ...witness, event: read.endEvent } : []
         }),
       { role: 'invariant' },
     ),
@@ -305,8 +323,8 @@ export default [
         text: 'Every read includes all acknowledged writes, even if a request is repeated, the service crashes, or two instances run. Two writes to one course can overlap.',
       },
       {
+        id: 'cheap-maintenance',
         text: 'A write or a background statement accesses at most 50 pages, at every value of the `reviews` parameter.',
-        told: ['maintaining the table'],
       },
     ],
     constraints: [

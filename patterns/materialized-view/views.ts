@@ -64,7 +64,7 @@ function listRankingSamples(run: ViewRun): PageSample[] {
     .filter(({ payload }) => payload.topic === topic)
     .map((read) => {
       const listed = read.result?.courses ?? read.result
-      const error = findError(read)
+      const error = findError(read)?.because
       const rows = (Array.isArray(listed) ? listed.slice(0, 4) : []).map((course: Course) => {
         const use = error?.startsWith(`course ${course?.id} `) ? ('stale' as const) : undefined
         return [course?.id, course?.reviews, Number(course?.rating).toFixed(3)].map((value) => ({

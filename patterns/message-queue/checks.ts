@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { invalidClients, spikeClients } from './lab.ts'
 
+export const explicitSubjects = true
+
 const maxResponseMs = 250
 /** An upper bound for the SQL statement and the network hops that each reservation adds. */
 const overheadMs = 12
@@ -58,6 +60,8 @@ export function findSlowResponses(run: Run): Witness[] {
     .map(({ event, payload, sentMs, endMs = run.endMs }) => ({
       event,
       because: `${payload.id} waited ${Math.ceil(endMs - sentMs)} ms for a response; expected at most ${maxResponseMs} ms`,
+      requirement: ['front-unchanged', 'prompt-response'],
+      subject: payload.id,
     }))
 }
 
@@ -92,12 +96,14 @@ function findIncorrectRows(run: Run): Witness[] {
       const request = findRequest(run, id)
       const count = rows.filter((other) => other.order_id === id).length
       const event = request?.event
-      if (count > 1) return { event, because: `${id} has ${count} ${table}; expected 1` }
+      if (count > 1)
+        return { event, because: `${id} has ${count} ${table}; expected 1`, subject: id }
       const expected = request?.payload[column] ?? 'no row'
       if (row[column] === expected) return []
       return {
         event,
         because: `${table} has the ${column} ${row[column]} for ${id}; expected ${expected}`,
+        subject: id,
       }
     })
   })
@@ -115,6 +121,7 @@ export default [
             outcome === 'ok'
               ? `the response for ${payload.id} was ${JSON.stringify(result)}; expected {"accepted":"${payload.id}"}`
               : `the request for ${payload.id} ${outcome === 'pending' ? 'received no response' : 'failed'}; expected the order to be accepted`,
+          subject: payload.id,
         }))
       return unaccepted.length > 0 ? unaccepted : findSlowResponses(run)
     },
@@ -155,6 +162,7 @@ export default [
             charges.find((call) => call.request === request)?.endEvent ?? 0,
           ),
           because: `the request for ${payload.id} failed, but the order has 1 charge; expected 0`,
+          subject: payload.id,
         }))
     },
     { id: 'failed-orders-not-charged', role: 'demonstration', scenarios: ['spike'] },
@@ -168,7 +176,7 @@ export default [
         const isRepeated = received.has(id)
         received.add(id)
         return isRepeated
-          ? { event, because: `${id} was delivered again to ${to}; expected once` }
+          ? { event, because: `${id} was delivered again to ${to}; expected once`, subject: id }
           : []
       })
     },

@@ -36,6 +36,7 @@ function findAcceptedInvalidOrders(run: Run): Witness[] {
     .map(({ event, payload }) => ({
       event,
       because: `the invalid order ${JSON.stringify(payload)} was accepted; expected an error`,
+      requirement: ['front-unchanged', 'validates-orders'],
     }))
 }
 
@@ -75,6 +76,8 @@ function findChargesBeforeReservation(run: Run): Witness[] {
       .map(({ event, payload }) => ({
         event,
         because: `${payload.id} was charged before it was reserved; expected the reservation first`,
+        requirement: 'reserved-first',
+        subject: payload.id,
       }))
   })
 }
@@ -87,7 +90,12 @@ function findMissedPriority(run: Run): Witness[] {
   if (unaccepted) {
     const { event, payload } = unaccepted
     return [
-      { event, because: `${payload.id} was not accepted; expected {"accepted":"${payload.id}"}` },
+      {
+        event,
+        because: `${payload.id} was not accepted; expected {"accepted":"${payload.id}"}`,
+        requirement: 'front-unchanged',
+        subject: payload.id,
+      },
     ]
   }
   if (hasFaults(run)) return findChargesBeforeReservation(run)
@@ -101,6 +109,7 @@ function findMissedPriority(run: Run): Witness[] {
       ({ name, actual, limit }): Witness => ({
         ...measureLatencies(run, name === 'large'),
         because: `the maximum latency of ${name} orders is ${actual} ms; expected at most ${limit} ms`,
+        requirement: name === 'large' ? 'large-order-latency' : 'other-order-latency',
       }),
     )
     .concat(findSlowResponses(run))
@@ -149,6 +158,7 @@ function findAdmissionErrors(run: Run): Witness[] {
         ? {
             event,
             because,
+            requirement: 'rejects-when-full',
             subject: id,
             ...evidence.count(
               `Orders still unfinished when ${id} was accepted, including itself`,
@@ -160,12 +170,19 @@ function findAdmissionErrors(run: Run): Witness[] {
     }
     if (!isRejected(request)) {
       const because = `the response for ${id} was ${JSON.stringify(result)}; expected its ID in accepted or rejected`
-      return { event, because }
+      return { event, because, requirement: 'accepts-with-room', subject: id }
     }
     if (charged.has(id))
-      return { event, because: `${id} was rejected, but it has 1 charge; expected 0` }
+      return {
+        event,
+        because: `${id} was rejected, but it has 1 charge; expected 0`,
+        requirement: 'rejected-not-charged',
+        subject: id,
+      }
     const because = `${id} was rejected while only ${atMost} orders were unfinished; expected at least ${limits.unfinished}`
-    return atMost < limits.unfinished ? { event, because } : []
+    return atMost < limits.unfinished
+      ? { event, because, requirement: 'accepts-with-room', subject: id }
+      : []
   })
   const isBrokerDown = run.events('crash').some(({ instance }) => instance === 'broker')
   return isBrokerDown ? errors : [...errors, ...findSlowResponses(run)]
@@ -177,27 +194,44 @@ function findIncorrectPoints(run: Run): Witness[] {
   const incorrect = messages.flatMap(({ event, id: messageId, atMs, payload }) => {
     const id = payload?.id
     if (!charged.has(id) || !(findChargeMs(run, id) <= atMs))
-      return { event, because: `points for ${id} were sent before its charge; expected after` }
+      return {
+        event,
+        because: `points for ${id} were sent before its charge; expected after`,
+        requirement: 'correct-points',
+        subject: id,
+      }
     const expected = Math.floor(findRequest(run, id)?.payload.amount / 10)
     if (payload.points !== expected)
-      return { event, because: `${id} has ${payload.points} points; expected ${expected}` }
+      return {
+        event,
+        because: `${id} has ${payload.points} points; expected ${expected}`,
+        requirement: 'correct-points',
+        subject: id,
+      }
     const firstId = messages.find((other) => other.payload?.id === id)?.id
     if (messageId !== firstId) {
       const because = `the points for ${id} were repeated with message ID ${messageId}; expected ${firstId}`
-      return { event, because }
+      return { event, because, requirement: 'stable-message-id', subject: id }
     }
     if (!messages.some((other) => other.id === messageId && other.payload?.id !== id)) return []
-    return { event, because: `several orders share the message ID ${messageId}; expected one each` }
+    return {
+      event,
+      because: `several orders share the message ID ${messageId}; expected one each`,
+      requirement: 'stable-message-id',
+      subject: messageId,
+    }
   })
   const missing = [...charged]
     .filter((id) => !messages.some(({ payload }) => payload?.id === id))
     .map((id) => ({
       event: findRequest(run, id)?.event,
       because: `${id} was charged, but it has 0 points messages; expected at least 1`,
+      subject: id,
     }))
   const consumed = run.deliveries('points').map(({ event, to }) => ({
     event,
     because: `${to} consumed a points message; expected it to stay in the queue`,
+    requirement: 'points-stay-queued',
   }))
   const waiting = run.metric('broker.points.waiting').value ?? 0
   const lost =
@@ -205,6 +239,7 @@ function findIncorrectPoints(run: Run): Witness[] {
       ? [
           {
             because: `the points queue holds ${waiting} messages at the end; expected at least ${charged.size}`,
+            requirement: 'points-stay-queued',
           },
         ]
       : []
@@ -218,7 +253,7 @@ function findEarlyAcks(run: Run): Witness[] {
     const bill = run.published('bills').find(({ payload }) => payload?.id === id)
     if (!ack || (bill && bill.event < ack.event)) return []
     const because = `${id} was acknowledged before its bill was stored, so the broker deleted an unfinished order; expected the acknowledgment last`
-    return { event: ack.event, because }
+    return { event: ack.event, because, subject: id }
   })
 }
 
@@ -240,7 +275,7 @@ function findDuplicateEffects(run: Run): Witness[] {
     const nack = run.events('nack').find(({ value }) => value === event)
     if (!nack || !isDatabaseUp) return []
     const because = `billing failed on a duplicate of ${id}, so later bills wait for its retries; expected an acknowledgment`
-    return { event: nack.event, because }
+    return { event: nack.event, because, requirement: 'duplicate-acknowledged', subject: id }
   })
 }
 
@@ -290,8 +325,8 @@ export default [
         ],
       },
       {
+        id: 'duplicate-acknowledged',
         text: 'A duplicate bill is acknowledged instead of failing.',
-        told: ['failed on a duplicate'],
       },
     ],
     constraints: ['Keep the columns of `charges`.', 'The database of billing can be down for 1 s.'],
@@ -323,12 +358,12 @@ export default [
     task: 'A planned loyalty service will award one point for each full 10 of a charged amount. Change `billing.ts` so that it sends `{ id, points }` to the queue `points`, where `id` is the order ID.',
     checklist: [
       {
+        id: 'correct-points',
         text: 'The message has the correct points and is sent after the charge is stored.',
-        told: ['before its charge', 'points; expected'],
       },
       {
+        id: 'stable-message-id',
         text: 'Duplicates are allowed, but all messages for an order have the same message ID, which no other order uses.',
-        told: ['message ID'],
       },
       {
         text: 'Every charged order has a message, even one with 0 points, and even if a service crashes at any point.',
@@ -336,8 +371,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'points-stay-queued',
         text: 'The messages stay in the queue, so do not consume it.',
-        told: ['consumed a points', 'queue holds'],
       },
       'Keep the `charges` table as it is.',
       'The database can be slow or down for up to 5 s, and the broker can restart or fail to confirm a message.',
@@ -376,20 +411,20 @@ export default [
     task: 'During the spike, every order waits behind all earlier orders. Change `front.ts` and `reservation.ts` so that large orders, whose `amount` is above 250, are processed sooner.',
     checklist: [
       {
+        id: 'large-order-latency',
         text: 'In the spike without faults, each large order is charged within 1.8 s of its request.',
-        told: ['latency of large'],
       },
-      { text: 'Every other order is charged within 4 s.', told: ['latency of other'] },
+      { id: 'other-order-latency', text: 'Every other order is charged within 4 s.' },
       {
         text: 'Every accepted order is reserved and charged once, even if the broker fails to confirm a message, or if a service, a database, or the broker crashes and restarts within 5 s.',
         checks: ['every-order-taken-reserved', 'charged-customers-yes-ordered'],
       },
     ],
     constraints: [
-      { text: 'Each order is reserved before it is charged.', told: ['before it was reserved'] },
+      { id: 'reserved-first', text: 'Each order is reserved before it is charged.' },
       {
+        id: 'front-unchanged',
         text: 'The front service validates orders and responds to valid ones with `{ accepted: id }` within 250 ms.',
-        told: ['the invalid order', 'was not accepted', 'for a response'],
       },
       'Keep the `reservations` table.',
     ],
@@ -464,25 +499,25 @@ export default [
     task: 'The front service accepts every order, however long the backlog is. Change `front.ts` so that at most 10 orders are unfinished. An order is unfinished from its admission until it is charged, however long that takes. In this exercise, billing sends `{ id }` to the queue `finished` at least once after it charges an order.',
     checklist: [
       {
+        id: 'rejects-when-full',
         text: 'If 10 orders are unfinished, the response is `{ rejected: id }`, even for simultaneous requests and after duplicate `finished` messages.',
-        told: ['expected a rejection'],
       },
       {
+        id: 'accepts-with-room',
         text: 'Otherwise, the service queues the order in `orders` and then responds with `{ accepted: id }`. An order whose request failed does not count.',
-        told: ['was rejected while', 'the response for'],
       },
       {
         text: 'Every accepted order is charged.',
         checks: ['every-order-taken-reserved', 'charged-customers-yes-ordered'],
       },
-      { text: 'No rejected order is charged.', told: ['was rejected, but'] },
+      { id: 'rejected-not-charged', text: 'No rejected order is charged.' },
     ],
     constraints: [
       {
+        id: 'prompt-response',
         text: 'The service responds within 250 ms while the broker is up.',
-        told: ['for a response'],
       },
-      { text: 'The service still validates orders.', told: ['the invalid order'] },
+      { id: 'validates-orders', text: 'The service still validates orders.' },
       'The limit also holds after a broker outage, during which requests may fail.',
       'After a restart, the service may forget earlier orders, but it must apply the limit to new ones.',
     ],

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const formatMs = (ms: number) => `${Math.round(ms * 10) / 10} ms`
 export const getLatencyMs = (run: Run, call: CallView) => call.latencyMs ?? run.endMs - call.sentMs
 export const getLastEvent = ({ event, endEvent }: CallView) => (endEvent < 0 ? event : endEvent)
@@ -79,6 +81,7 @@ function findUnrelatedFailures(run: Run): Witness[] {
     .map((request) => ({
       event: getLastEvent(request),
       because: `${describeFailure(run, request)}, although that feature has no fault. Expected it to succeed.${describeWait(run, request)}`,
+      requirement: ['requests-succeed', 'fast-search'],
     }))
 }
 
@@ -211,7 +214,7 @@ function findMissingFix(run: Run): Witness | undefined {
   const search = listRequests(run, 'search').at(-1)
   if (search === undefined || hasFoundTowel(search)) return undefined
   const because = 'The last search for "towel" did not find it. Expected the fix to be live.'
-  return { event: search.lastEvent, because }
+  return { event: search.lastEvent, because, subject: 'towel' }
 }
 
 export default [

@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const disks = ['disk#1', 'disk#2', 'disk#3', 'disk#4']
 
 const isSuccess = ({ http }: CallView): boolean => http?.status === 200
@@ -64,6 +66,7 @@ function findLostObjects(run: Run): Witness[] {
     .map(({ upload }) => ({
       event: (failed.find((read) => getPath(read) === getPath(upload)) ?? upload).endEvent,
       because: `${getPath(upload)} was acknowledged, but 0 running disks store it; expected at least 1`,
+      subject: getPath(upload),
     }))
 }
 
@@ -77,7 +80,12 @@ export function findEarlyAcknowledgments(run: Run): Witness[] {
     )
     if (confirmed >= quorum) return []
     const because = `${getPath(upload)} was acknowledged after ${confirmed} of the disks had confirmed it; expected at least ${quorum}`
-    return { event: upload.endEvent, because }
+    return {
+      event: upload.endEvent,
+      because,
+      requirement: 'majority-confirms',
+      subject: getPath(upload),
+    }
   })
 }
 
@@ -165,12 +173,13 @@ function findUnauthorizedDownloads(run: Run): Witness[] {
     .map(({ endEvent }) => ({
       event: endEvent,
       because: 'The site gave a URL to a visitor who does not own the video; expected null',
+      requirement: 'owner-only',
     }))
   const late = run.requests('reopen').flatMap(({ event, endEvent, sentMs, result }) => {
     const ageMs = sentMs - (grants.findLast((grant) => grant.endEvent < event)?.endMs ?? sentMs)
     if (result !== 200 || ageMs <= run.knobs.lifetimeMs) return []
     const because = `A URL still worked after ${Math.round(ageMs)} ms; expected it to expire after ${run.knobs.lifetimeMs} ms`
-    return { event: endEvent, because }
+    return { event: endEvent, because, requirement: 'url-expires' }
   })
   return [...foreign, ...late]
 }
@@ -215,6 +224,7 @@ export default [
         .filter(({ replicas }) => replicas < expected)
         .map(({ upload, replicas }) => ({
           because: `${getPath(upload)} has ${replicas} replicas at the end; expected ${expected}`,
+          subject: getPath(upload),
         }))
     },
     { id: 'replicas-restored', role: 'invariant', when: isReplicated },
@@ -266,6 +276,7 @@ export default [
         .map(({ endEvent, payload }) => ({
           event: endEvent,
           because: `${payload.id} was acknowledged, but it is in the latest version of 0 objects; expected 1`,
+          subject: payload.id,
         }))
     },
     { id: 'no-lost-lines', role: 'invariant', scenarios: ['log'] },
@@ -282,7 +293,7 @@ export default [
         const count = counts.find((value) => value !== 1)
         if (count === undefined) return []
         const because = `${line.payload.id} occurs ${count} times in a log; expected 1`
-        return { event: line.endEvent, because }
+        return { event: line.endEvent, because, subject: line.payload.id }
       })
     },
     { id: 'lines-appended-once', role: 'invariant', scenarios: ['log'], when: appendsToFile },

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export interface FoundSpan {
   spanId: string
   parentId: string | null
@@ -55,7 +57,7 @@ export function findIncompleteTraces(run: Run): Witness[] {
     const missing = expected.filter((service) => !spans.some((span) => span.service === service))
     if (missing.length === 0) return []
     const because = `The trace contains ${expected.length - missing.length} of the ${expected.length} services that handled the checkout. It lacks ${missing.join(', ')}.`
-    return [{ event: search.endEvent, because }]
+    return [{ event: search.endEvent, because, requirement: ['complete-trace', 'inventory-span'] }]
   })
 }
 
@@ -66,7 +68,7 @@ export function findForeignSpans(run: Run): Witness[] {
     const extra = spans.filter((span) => !own.delete(toKey(span.service, span)))
     if (extra.length === 0) return []
     const because = `The trace contains ${extra.length} spans that are repeated or belong to other requests. Expected 0.`
-    return [{ event: search.endEvent, because }]
+    return [{ event: search.endEvent, because, requirement: 'complete-trace' }]
   })
 }
 
@@ -82,7 +84,7 @@ export function findWrongParents(run: Run): Witness[] {
       if (isNested || parent?.service === callers[span.service]) return []
       if (parent === undefined && canLoseParents) return []
       const because = `The parent of the ${span.service} span is ${parent ? `the ${parent.service} span` : 'missing'}. Expected a span of ${callers[span.service]}.`
-      return [{ event: search.endEvent, because }]
+      return [{ event: search.endEvent, because, requirement: 'correct-parents' }]
     }),
   )
 }
@@ -112,7 +114,7 @@ export function findMissingLogs(run: Run, service: string, line: string): Witnes
     const hasLine = spans.some((span) => span.service === service && span.logs.includes(line))
     if (checkout.outcome !== 'ok' || hasLine) return []
     const because = `No ${service} span of a successful checkout has the log line "${line}". Expected the trace to keep it.`
-    return [{ event: search.endEvent, because }]
+    return [{ event: search.endEvent, because, requirement: ['order-span', 'inventory-span'] }]
   })
 }
 
@@ -238,7 +240,7 @@ export function findMissedSlowdowns(run: Run): Witness[] {
     const atMs = findSilenceMs(run, { fromMs: fromMs + maxDetectionMs, untilMs })
     if (atMs === undefined) return []
     const because = `Every checkout has taken more than 1 s for ${formatSeconds(atMs - fromMs)}, but no alert is firing. Expected an alert from 35 s onward.`
-    return [{ ...locate(run, atMs), because }]
+    return [{ ...locate(run, atMs), because, requirement: 'alert-fires' }]
   })
 }
 

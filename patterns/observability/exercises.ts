@@ -5,6 +5,7 @@ import {
   delay,
   drop,
   exercise,
+  forRequirement,
   type Run,
   slow,
   type Witness,
@@ -32,10 +33,10 @@ const listChildren = (run: Run, parent: CallView, service: string, method: strin
 const getWaitMs = (run: Run, call: CallView) => (call.endMs ?? run.endMs) - call.sentMs
 const wasCutShort = (run: Run, call: CallView, timeoutMs: number) =>
   ['timeout', 'aborted'].includes(call.outcome) && getWaitMs(run, call) < timeoutMs - toleranceMs
-const toWitnesses = (call: CallView, because: string | undefined): Witness[] =>
-  because === undefined ? [] : [{ event: Math.max(call.event, call.endEvent), because }]
+const toWitnesses = (call: CallView, problem: Witness | undefined): Witness[] =>
+  problem === undefined ? [] : [{ ...problem, event: Math.max(call.event, call.endEvent) }]
 
-function describeOrderProblem(run: Run, place: CallView): string | undefined {
+function describeOrderProblem(run: Run, place: CallView): Witness | undefined {
   const steps = [
     { service: 'inventory', method: 'getStock', timeoutMs: 13_000, key: 'sku' },
     { service: 'payment', method: 'authorize', timeoutMs: 5_000, key: 'orderId' },
@@ -45,15 +46,22 @@ function describeOrderProblem(run: Run, place: CallView): string | undefined {
   for (const { service, method, timeoutMs, key } of steps) {
     const calls = listChildren(run, place, service, method)
     if (calls.length !== Number(isOk)) {
-      return `The order service called ${service} ${calls.length} times. Expected ${Number(isOk)}.`
+      return {
+        because: `The order service called ${service} ${calls.length} times. Expected ${Number(isOk)}.`,
+      }
     }
     const [call] = calls
     if (!call) continue
     if (call.event < previousEvent || call.payload?.[key] !== place.payload[key]) {
-      return `The call to ${service} was early or had another \`${key}\`. Expected it to follow the previous step and to have ${place.payload[key]}.`
+      return {
+        because: `The call to ${service} was early or had another \`${key}\`. Expected it to follow the previous step and to have ${place.payload[key]}.`,
+        subject: key,
+      }
     }
     if (getWaitMs(run, call) > timeoutMs + toleranceMs || wasCutShort(run, call, timeoutMs)) {
-      return `The order service waited ${formatSeconds(getWaitMs(run, call))} for ${service}. Expected a timeout of ${formatSeconds(timeoutMs)}.`
+      return {
+        because: `The order service waited ${formatSeconds(getWaitMs(run, call))} for ${service}. Expected a timeout of ${formatSeconds(timeoutMs)}.`,
+      }
     }
     isOk = call.outcome === 'ok'
     previousEvent = call.endEvent
@@ -62,19 +70,25 @@ function describeOrderProblem(run: Run, place: CallView): string | undefined {
     .events('publish')
     .filter(({ instance, request }) => instance === 'order' && request === place.request)
   if (attempts.length > 1) {
-    return `The order service tried to publish ${attempts.length} times. Expected at most one attempt.`
+    return {
+      because: `The order service tried to publish ${attempts.length} times. Expected at most one attempt.`,
+    }
   }
   const messages = run.published('order.placed').filter(({ request }) => request === place.request)
   const isValid = messages.every(
     ({ event, payload }) => event > previousEvent && payload?.orderId === place.payload.orderId,
   )
   if (messages.length > Number(isOk) || !isValid) {
-    return `The order service published ${JSON.stringify(messages[0]?.payload)}. Expected a message with the order ID, and only after a successful payment.`
+    return {
+      because: `The order service published ${JSON.stringify(messages[0]?.payload)}. Expected a message with the order ID, and only after a successful payment.`,
+    }
   }
   const isPlaced = messages.some(({ event }) => event < place.endEvent)
   const isBrokerDown = run.events('crash').some(({ instance }) => instance === 'broker')
   if ((place.outcome === 'ok') === isPlaced && (isPlaced === isOk || isBrokerDown)) return undefined
-  return `The order ended with \`${place.outcome}\` after ${Number(isPlaced)} messages. Expected success exactly when all three steps have succeeded.`
+  return {
+    because: `The order ended with \`${place.outcome}\` after ${Number(isPlaced)} messages. Expected success exactly when all three steps have succeeded.`,
+  }
 }
 
 const findPropagationProblems = (run: Run) => [
@@ -85,7 +99,7 @@ const findPropagationProblems = (run: Run) => [
   ...findIncompleteTraces(run),
   ...findForeignSpans(run),
   ...findWrongParents(run),
-  ...findInaccurateSpans(run, 'order', 'place'),
+  ...forRequirement('order-span', findInaccurateSpans(run, 'order', 'place')),
   ...findMissingLogs(run, 'order', 'Order placed'),
 ]
 
@@ -108,30 +122,39 @@ function measureDetectionSeconds(run: Run): number {
   return Math.max(0, (firing?.fromMs ?? run.endMs) - incident.fromMs) / 1_000
 }
 
-function describeLookupProblem(run: Run, call: CallView): string | undefined {
+function describeLookupProblem(run: Run, call: CallView): Witness | undefined {
   const lookups = listChildren(run, call, 'supplier', 'lookUp')
   const waitMs = getWaitMs(run, call)
   if (lookups.length !== 2)
-    return `The inventory service made ${lookups.length} lookups. Expected 2.`
+    return { because: `The inventory service made ${lookups.length} lookups. Expected 2.` }
   if (
     lookups.some((lookup) => lookup.outcome === 'ok' && getWaitMs(run, lookup) > 6_050) &&
     call.outcome === 'ok'
   ) {
-    return `getStock succeeded after ${formatSeconds(waitMs)}. Expected a failure after 6 s.`
+    return {
+      because: `getStock succeeded after ${formatSeconds(waitMs)}. Expected a failure after 6 s.`,
+      requirement: 'lookup-outcome',
+    }
   }
   const fields = Object.keys(call.result ?? {}).join(', ')
   if (call.outcome === 'ok' && fields !== 'stock') {
-    return `getStock returned the fields [${fields}]. Expected only \`stock\`.`
+    return { because: `getStock returned the fields [${fields}]. Expected only \`stock\`.` }
   }
   const slowestMs = Math.min(6_000, Math.max(...lookups.map((lookup) => getWaitMs(run, lookup))))
   if (waitMs > slowestMs + toleranceMs) {
-    return `getStock took ${Math.round(waitMs)} ms. Expected at most ${Math.round(slowestMs + toleranceMs)} ms.`
+    return {
+      because: `getStock took ${Math.round(waitMs)} ms. Expected at most ${Math.round(slowestMs + toleranceMs)} ms.`,
+      requirement: 'parallel-lookups',
+    }
   }
   const hasFailedLookup = lookups.some(({ outcome }) =>
     ['refused', 'failed', 'lost'].includes(outcome),
   )
   if (call.outcome === 'ok' || hasFailedLookup || waitMs >= 6_000 - toleranceMs) return undefined
-  return `getStock failed after ${formatSeconds(waitMs)}, although no lookup had failed. Expected it to wait for up to 6 s.`
+  return {
+    because: `getStock failed after ${formatSeconds(waitMs)}, although no lookup had failed. Expected it to wait for up to 6 s.`,
+    requirement: 'lookup-outcome',
+  }
 }
 
 const findLookupProblems = (run: Run) => [
@@ -139,7 +162,7 @@ const findLookupProblems = (run: Run) => [
   ...run
     .calls('inventory', 'getStock')
     .flatMap((call) => toWitnesses(call, describeLookupProblem(run, call))),
-  ...findInaccurateSpans(run, 'inventory', 'getStock'),
+  ...forRequirement('inventory-span', findInaccurateSpans(run, 'inventory', 'getStock')),
   ...findMissingLogs(run, 'inventory', 'Stock checked'),
 ]
 
@@ -192,20 +215,20 @@ export default [
     task: 'In *Slow checkout*, a trace contains only three of the six services. Change the order service so that traces are complete.',
     checklist: [
       {
+        id: 'complete-trace',
         text: 'The trace of each checkout contains a span of every service that handled it, even if the checkout failed, and no span of another checkout.',
         checks: ['context-is-propagated', 'id-finds-every-service', 'no-foreign-spans'],
-        told: ['The trace contains'],
       },
       {
+        id: 'correct-parents',
         text: "The parent of each inventory, payment, and shipping span is a span of the order service, which descends from the gateway's span.",
         checks: ['context-is-propagated', 'spans-form-tree'],
-        told: ['The parent of'],
       },
     ],
     constraints: [
       {
+        id: 'order-span',
         text: "The order service's span still covers the whole request, keeps its log line, and records whether it failed.",
-        told: ['The place call', 'the log line'],
       },
       {
         text: 'The business logic stays the same. The service calls inventory once, calls payment once, publishes one message, and then responds. It keeps its payload fields, timeouts, and response, and it fails at the first step that fails.',
@@ -249,9 +272,9 @@ export default [
     task: 'In *Supplier slowdown*, the monitor alerts only on CPU utilization and misses the incident. Make it alert on slow checkouts instead. A checkout is slow once the buyer has waited more than 1 s, whichever service causes the wait.',
     checklist: [
       {
+        id: 'alert-fires',
         text: 'During any series of consecutive slow checkouts, the alert is firing from 35 s after the first slow response until the last one.',
         checks: ['alerts-on-latency', 'latency-alert'],
-        told: ['no alert is firing'],
       },
       {
         text: 'The alert is not firing whenever fewer than two slow checkouts are still in progress or have ended in the last 40 s. This also applies during *High CPU utilization*.',
@@ -344,12 +367,12 @@ export default [
     task: 'In *Slow checkout*, the trace shows that the inventory service accounts for almost all of the latency. Make `getStock` faster.',
     checklist: [
       {
+        id: 'parallel-lookups',
         text: 'The call takes at most 50 ms longer than its slower lookup, and never more than 6,050 ms.',
-        told: ['getStock took'],
       },
       {
+        id: 'lookup-outcome',
         text: 'The call fails if a lookup fails or has no response after 6 s. Otherwise, it succeeds.',
-        told: ['getStock succeeded', 'getStock failed'],
       },
     ],
     constraints: [
@@ -358,9 +381,9 @@ export default [
         checks: ['lookups-overlap', 'correct-responses'],
       },
       {
+        id: 'inventory-span',
         text: "The inventory span remains in the checkout's trace, covers the whole call, keeps its log line, and records whether it failed.",
         checks: ['lookups-overlap', 'id-finds-every-service'],
-        told: ['The getStock call', 'the log line', 'The trace contains'],
       },
     ],
     success: 'The trace told you where to look, and the checkout now takes about half as long.',

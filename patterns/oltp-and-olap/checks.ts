@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { analystStartMs, diskReplacedMs, initialAge } from './lab.ts'
 
+export const explicitSubjects = true
+
 const columns = ['age', 'city', 'visits', 'points']
 const blockSize = 250
 const busyScenarios = ['sale', 'correction', 'rebuild']
@@ -44,6 +46,7 @@ export const findLargeStatements = (run: Run, fromMs: number): Witness[] =>
     .map(({ event, payload }) => ({
       event,
       because: `a statement at the till accessed ${payload.pages} pages; expected at most 150`,
+      requirement: 'cheap-statements',
     }))
 
 /** Returns the pages that all services accessed for the first request of a method. */
@@ -102,7 +105,11 @@ function findWrongAnswers(run: Run): Witness[] {
     const column = columns.find((name) => result?.[name] !== customer[name])
     if (column === undefined) return []
     const actual = `the profile of customer ${payload.id} has ${column} ${result?.[column]}`
-    return { event: endEvent, because: `${actual}; expected ${customer[column]}` }
+    return {
+      event: endEvent,
+      because: `${actual}; expected ${customer[column]}`,
+      subject: `customer ${payload.id}`,
+    }
   })
   return [...averages, ...profiles]
 }
@@ -146,7 +153,10 @@ export function findDifferences(run: Run): Witness[] {
       const copy = blocks.get(Math.floor(index / blockSize))?.[index % blockSize] ?? 'missing'
       if (copy === customer[column]) return []
       const actual = `${column} of customer ${customer.id} is ${copy} in the warehouse`
-      return { because: `${actual}; expected ${customer[column]}` }
+      return {
+        because: `${actual}; expected ${customer[column]}`,
+        subject: `customer ${customer.id}`,
+      }
     })
     return differences.slice(0, 3)
   })
@@ -161,7 +171,7 @@ function findLostWrites(run: Run): Witness[] {
       if (method !== 'buy') {
         const age = customers.get(payload.id)?.age
         const because = `customer ${payload.id} has age ${age}; expected ${payload.age}`
-        return age === payload.age ? [] : { event, because }
+        return age === payload.age ? [] : { event, because, subject: `customer ${payload.id}` }
       }
       if (!purchases.some(({ id }) => id === payload.id))
         return { event, because: `${payload.id} has 0 rows in purchases; expected 1` }

@@ -58,6 +58,7 @@ function findLateLoad(run: Run): Witness[] {
     .map(({ endEvent, sentMs }) => ({
       event: endEvent,
       because: `the office was still loading at ${Math.round(sentMs)} ms; expected a result from ${dueMs} ms`,
+      requirement: 'no-partial-copy',
     }))
 }
 
@@ -83,7 +84,13 @@ function findExtraLoads(run: Run, intervalMs: number): Witness[] {
   const allowed = Math.ceil(idleMs / intervalMs) + 1
   if (loads.length <= allowed) return []
   const actual = `the office polled the till ${loads.length} times in ${idleMs} ms without changes`
-  return [{ event: loads[allowed]?.event, because: `${actual}; expected at most ${allowed}` }]
+  return [
+    {
+      event: loads[allowed]?.event,
+      because: `${actual}; expected at most ${allowed}`,
+      requirement: 'polling-rate',
+    },
+  ]
 }
 
 /** Finds a poll that failed during an outage of the till and was not repeated in time. */
@@ -98,7 +105,13 @@ function findStoppedPolling(run: Run): Witness[] {
   if (dueMs > run.endMs || last === undefined) return []
   if (last.outcome === 'ok' || last.sentMs >= restart.atMs) return []
   const actual = `the office stopped polling after a call failed at ${Math.round(last.sentMs)} ms`
-  return [{ event: last.event, because: `${actual}; expected another poll by ${dueMs} ms` }]
+  return [
+    {
+      event: last.event,
+      because: `${actual}; expected another poll by ${dueMs} ms`,
+      requirement: 'polling-resumes',
+    },
+  ]
 }
 
 /** Finds a pipeline that polled in the background until its database failed, but not afterward. */
@@ -115,7 +128,13 @@ function findStoppedPipeline(run: Run): Witness[] {
   // A poll shortly after the last query may have been caused by that query.
   if (last.sentMs < lastQueryMs + 100 || last.sentMs >= restart.atMs) return []
   const actual = 'the office stopped polling after an outage of its database'
-  return [{ event: restart.event, because: `${actual}; expected another poll by ${dueMs} ms` }]
+  return [
+    {
+      event: restart.event,
+      because: `${actual}; expected another poll by ${dueMs} ms`,
+      requirement: 'polling-resumes',
+    },
+  ]
 }
 
 function findUnbatchedLoads(run: Run): Witness[] {
@@ -150,7 +169,11 @@ function findWrongStaleFlags(run: Run): Witness[] {
     const isRecent = ageMs > 100 && ageMs < limitMs - 100 && !hasOfficeCrashed
     if ((!isOld && !isRecent) || result?.isStale === isOld) return []
     const actual = `\`isStale\` is ${result?.isStale}, and the pipeline last caught up ${ageMs} ms ago`
-    return { event: endEvent, because: `${actual}; expected ${isOld}` }
+    return {
+      event: endEvent,
+      because: `${actual}; expected ${isOld}`,
+      requirement: isOld ? undefined : 'not-stale',
+    }
   })
 }
 
@@ -206,19 +229,19 @@ export default [
         text: 'The office can crash at any time. A crash loses no rows, and at most 100 unchanged rows are extracted a second time.',
       },
       {
+        id: 'no-partial-copy',
         text: 'If a crash delays the initial load, the office never answers from a partial copy. It waits for the load or returns `{ loading: true }` for up to 600 ms after the restart.',
-        told: ['still loading'],
       },
     ],
     constraints: [
       'If the office’s database is down, the request may fail.',
       {
+        id: 'polling-rate',
         text: 'While nothing changes, the office polls the till at most ten times per second, even if the till is down.',
-        told: ['polled the till'],
       },
       {
+        id: 'polling-resumes',
         text: 'If a load fails because the till or the office’s database is down, the office polls again within 2 s of its restart.',
-        told: ['stopped polling'],
       },
     ],
     success: 'The analytical query now runs on a copy that survives crashes.',
@@ -341,8 +364,8 @@ export default [
     task: 'The office extracts all customers in one call, so an initial load or a rebuild blocks purchases. Change it so that it loads in small, resumable batches.',
     checklist: [
       {
+        id: 'cheap-statements',
         text: 'No statement at the till accesses more than 150 pages. This includes a backlog, whose batches can access about four times as many pages as those of the initial load.',
-        told: ['a statement at the till'],
       },
       {
         text: 'Until all customers are loaded, `averageAge` and `profile` return `{ loading: true }`, even if the disk is lost during a query or a batch.',
@@ -434,7 +457,7 @@ export default [
     title: 'Tell the analyst when the copy is out of date',
     task: 'If the till is down, the office keeps returning an old average without any warning. Add a boolean `isStale` to the result of `averageAge`.',
     checklist: [
-      { text: '`isStale` is false while the pipeline keeps up.', told: ['expected false'] },
+      { id: 'not-stale', text: '`isStale` is false while the pipeline keeps up.' },
       {
         text: 'It is true if the pipeline has not caught up for `loadMs` plus 300 ms, even if the office has restarted since then.',
       },

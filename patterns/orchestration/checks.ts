@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import type { SignUp } from './lab.ts'
 
+export const explicitSubjects = true
+
 type Row = Record<string, unknown>
 
 /** Each step, the steps that must precede it, and the row that proves its effect. */
@@ -121,6 +123,7 @@ const findDuplicateHolds = (run: Run): Witness[] =>
     return {
       event: run.calls('bank').findLast(({ payload }) => payload.reference === workflowId)?.event,
       because: `${workflowId} has ${holds.length} holds; expected 1`,
+      subject: workflowId,
     }
   })
 
@@ -136,7 +139,7 @@ function findWrongStatuses(run: Run): Witness[] {
     ]
     if (possible.includes(result?.status)) return []
     const because = `the status of ${workflowId} is ${result?.status}; expected ${possible.join(' or ')}`
-    return { event: endEvent, because }
+    return { event: endEvent, because, subject: workflowId }
   })
 }
 
@@ -155,7 +158,7 @@ function findEarlySteps(run: Run): Witness[] {
       )
       if (!open) return []
       const because = `${service} was called for ${form.workflowId} before ${open} succeeded; expected after`
-      return { event: first.event, because }
+      return { event: first.event, because, subject: form.workflowId }
     }),
   )
 }
@@ -191,7 +194,12 @@ export function findNeedlessRepeats(run: Run): Witness[] {
       )
     if (wasInterrupted) return []
     const because = `${call.method} was repeated for ${call.payload.workflowId} although it had not failed; expected no further call`
-    return { event: call.event, because }
+    return {
+      event: call.event,
+      because,
+      requirement: 'steps-not-repeated',
+      subject: call.payload.workflowId,
+    }
   })
 }
 
@@ -203,7 +211,7 @@ function findStaleProgress(run: Run): Witness[] {
     const own = repeats.filter(({ call }) => call.payload.workflowId === workflowId)
     if (own.length <= limit) return []
     const because = `${workflowId} repeated ${own.length} successful steps; expected an instance to stop when it has lost its lease`
-    return { event: own[limit]!.call.event, because }
+    return { event: own[limit]!.call.event, because, subject: workflowId }
   })
 }
 
@@ -245,6 +253,7 @@ export default [
         .map(({ endEvent, result, payload }) => ({
           event: endEvent,
           because: `signUp accepted ${result?.accepted}; expected ${payload.workflowId}`,
+          subject: payload.workflowId,
         })),
       ...listStatusResponses(run)
         .filter(({ result }) => result?.status === undefined)
@@ -276,6 +285,7 @@ export default [
         .map(({ call }) => ({
           event: call.event,
           because: `${call.method} reached attempt ${limit + 1} for ${call.payload.workflowId}; expected at most ${limit}`,
+          subject: call.payload.workflowId,
         }))
     },
     { id: 'bounded-attempts', role: 'invariant' },
@@ -317,6 +327,7 @@ export default [
         .map(({ payload, endEvent }) => ({
           event: endEvent,
           because: `${payload.workflowId} is still running; expected a final status`,
+          subject: payload.workflowId,
         })),
     { id: 'workflows-end', role: 'performance' },
   ),

@@ -63,22 +63,27 @@ function findRepeatedBankCalls(run: Run): Witness[] {
     )
     if (!wasAnswered) return []
     const because = `the bank was called again for ${payload.reference}; expected the stored result`
-    return { event, because }
+    return { event, because, requirement: 'decision-remembered', subject: payload.reference }
   })
 }
 
 /** Finds decisions that the bank did not make, nested retries, and changed timeouts. */
 function findWrongBankCalls(run: Run): Witness[] {
-  return listAccepted(run).flatMap(({ payload: { workflowId } }) => {
+  return listAccepted(run).flatMap(({ payload: { workflowId } }): Witness | Witness[] => {
     const commands = listAttempts(run, 'payment', workflowId)
     const calls = run.calls('bank').filter(({ payload }) => payload.reference === workflowId)
     const isOk = ({ outcome }: CallView): boolean => outcome === 'ok'
     if (commands.some(isOk) && !calls.some(isOk))
-      return { because: `${workflowId} was answered without the bank; expected its decision` }
+      return {
+        because: `${workflowId} was answered without the bank; expected its decision`,
+        subject: workflowId,
+      }
     const limit = commands.length + run.events('duplicate').length
     if (calls.length > limit)
       return {
         because: `${workflowId} caused ${calls.length} bank calls; expected at most ${limit}`,
+        requirement: 'bank-call-unchanged',
+        subject: workflowId,
       }
     return calls
       .map(({ event, outcome, sentMs, endMs = sentMs }) => ({
@@ -94,6 +99,7 @@ function findWrongBankCalls(run: Run): Witness[] {
       .map(({ event, waitMs }) => ({
         event,
         because: `payment waited ${waitMs} ms for the bank; expected a timeout after ${limits.bankMs} ms`,
+        requirement: 'bank-call-unchanged',
       }))
   })
 }
@@ -107,6 +113,7 @@ const findWrongHolds = (run: Run): Witness[] =>
     })
     .map(({ reference, amount_cents, payment_token }) => ({
       because: `${reference} holds ${amount_cents} cents on ${payment_token}; expected 1200 on the customer's card`,
+      requirement: 'hold-unchanged',
     }))
 
 /** No sign-up can complete if the mail service is down until the end of the run. */
@@ -123,9 +130,18 @@ function findWrongDelays(run: Run): Witness[] {
     const minimum = limits.minDelaysMs[Math.min(retry, limits.minDelaysMs.length) - 1]!
     const actual = `retry ${retry} of ${call.method} came after ${delayMs} ms`
     if (delayMs < minimum)
-      return { event: call.event, because: `${actual}; expected at least ${minimum} ms` }
+      return {
+        event: call.event,
+        because: `${actual}; expected at least ${minimum} ms`,
+        requirement: 'backoff',
+        highlights: [`retry ${retry}`],
+      }
     if (delayMs <= limits.maxDelayMs) return []
-    return { event: call.event, because: `${actual}; expected at most ${limits.maxDelayMs} ms` }
+    return {
+      event: call.event,
+      because: `${actual}; expected at most ${limits.maxDelayMs} ms`,
+      requirement: 'backoff',
+    }
   })
 }
 
@@ -161,7 +177,7 @@ function findSequentialSteps(run: Run): Witness[] {
     // A refused call ends almost immediately, so calls that start within 10 ms count as concurrent.
     if (second && second.sentMs - first!.sentMs <= 10) return []
     const because = `assign and suggest did not start together for ${workflowId}; expected concurrent calls`
-    return { event: first!.event, because }
+    return { event: first!.event, because, subject: workflowId }
   })
 }
 
@@ -173,7 +189,7 @@ export default [
     title: 'Resume where the workflow stopped',
     task: 'After a crash, this orchestrator starts each unfinished sign-up again from the first step. Make `execute` use the checkpoints.',
     checklist: [
-      { text: 'No step that has a checkpoint runs again.', told: ['was repeated'] },
+      { id: 'steps-not-repeated', text: 'No step that has a checkpoint runs again.' },
       { text: 'Every valid sign-up finishes.' },
     ],
     hint: 'The loop adds `step.method` to a list after each step.',
@@ -209,15 +225,15 @@ export default [
         text: 'Several sign-ups can use the same card, and a card that the bank declines is still rejected.',
       },
       {
+        id: 'decision-remembered',
         text: 'After the service has returned an approval or a rejection, it answers later commands for that workflow without calling the bank, even after a restart.',
-        told: ['the bank was called again'],
       },
     ],
     constraints: [
-      { text: 'A hold has the same reference, token, and amount as before.', told: ['cents on'] },
+      { id: 'hold-unchanged', text: 'A hold has the same reference, token, and amount as before.' },
       {
+        id: 'bank-call-unchanged',
         text: 'Keep the timeout of 200 ms, and leave retries to the orchestrator.',
-        told: ['ms for the bank', 'bank calls'],
       },
     ],
     success: 'The orchestrator can now repeat the payment step safely.',
@@ -267,8 +283,8 @@ export default [
         checks: ['bounded-attempts'],
       },
       {
+        id: 'backoff',
         text: 'The first retry of a step waits at least 100 ms, the second 200 ms, and each later one 400 ms, but none waits more than 1 s.',
-        told: ['came after'],
       },
       { text: 'Valid sign-ups still complete after an outage of 1 s.' },
     ],

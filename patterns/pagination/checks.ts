@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Payment {
   id: number
   amount: number
@@ -101,7 +103,7 @@ export function findDuplicates(run: Run): Witness[] {
           return []
         }
         const because = `Payment ${id} was on page ${first + 1} and again on page ${index + 1}; expected it once.`
-        return [{ event: findDisplayEvent(run, page), because }]
+        return [{ event: findDisplayEvent(run, page), because, subject: `payment ${id}` }]
       }),
     )
   })
@@ -123,7 +125,11 @@ export function findSkippedPayments(run: Run): Witness[] {
           const cause =
             start < id ? `, because page ${pass.indexOf(gap) + 1} started at payment ${start}` : ''
           const because = `Payment ${id} existed throughout the export but was on no page${cause}; expected it once.`
-          return { event: findDisplayEvent(run, gap), because }
+          return {
+            event: findDisplayEvent(run, gap),
+            because,
+            subject: [`payment ${id}`, `payment ${start}`],
+          }
         })
     })
 }
@@ -153,7 +159,7 @@ export function findWrongPages(run: Run, order: Order, needsPrevious = false): W
   // If a write has no response, its row might exist under an unknown ID.
   const unconfirmed = run.calls('payments', 'pay').filter(({ outcome }) => outcome !== 'ok')
 
-  function describeProblem(page: CallView, source: CallView | undefined): string | undefined {
+  function describeProblem(page: CallView, source: CallView | undefined): Witness | undefined {
     const token = page.payload?.token
     const { next, previous } = page.result
     if (token && !source) return undefined
@@ -161,19 +167,27 @@ export function findWrongPages(run: Run, order: Order, needsPrevious = false): W
     const edge = source && rowsOf(source).at(isBackward ? 0 : -1)
     const rows = rowsOf(page)
     const limit = limitOf(page)
-    if (rows.length > limit) return `has ${rows.length} payments; expected at most ${limit}`
+    if (rows.length > limit)
+      return { because: `has ${rows.length} payments; expected at most ${limit}` }
     for (const [index, row] of rows.entries()) {
       const history = byId.get(row.id)
       const isStored = history
         ? history.amount === row.amount && mayHaveExisted(history, page)
         : unconfirmed.some(({ payload }) => payload.amount === row.amount)
-      if (!isStored) return `contains ${JSON.stringify(row)}; expected only stored payments`
+      if (!isStored)
+        return { because: `contains ${JSON.stringify(row)}; expected only stored payments` }
       if (Object.keys(row).length > 2) {
-        return `contains ${JSON.stringify(row)}; expected only the fields \`id\` and \`amount\``
+        return {
+          because: `contains ${JSON.stringify(row)}; expected only the fields \`id\` and \`amount\``,
+        }
       }
       const before = rows[index - 1]
       if (before && order(before, row) >= 0) {
-        return `lists payment ${before.id} before payment ${row.id}; expected the specified order`
+        return {
+          because: `lists payment ${before.id} before payment ${row.id}; expected the specified order`,
+          requirement: 'correct-order',
+          subject: [`payment ${before.id}`, `payment ${row.id}`],
+        }
       }
     }
 
@@ -183,7 +197,10 @@ export function findWrongPages(run: Run, order: Order, needsPrevious = false): W
     const [near, far] = isBackward ? [rows.at(-1), rows[0]] : [rows[0], rows.at(-1)]
     const side = isBackward ? 'before' : 'after'
     if (near && !isAfter(near, edge)) {
-      return `contains payment ${near.id}; expected only payments ${side} payment ${edge?.id}`
+      return {
+        because: `contains payment ${near.id}; expected only payments ${side} payment ${edge?.id}`,
+        subject: [`payment ${near.id}`, `payment ${edge?.id}`],
+      }
     }
     const ids = new Set(rows.map(({ id }) => id))
     const stored = histories.filter((row) => existedThroughout(row, page.event, page.endEvent))
@@ -193,29 +210,45 @@ export function findWrongPages(run: Run, order: Order, needsPrevious = false): W
     )
     if (omitted) {
       const start = edge ? `directly ${side} payment ${edge.id}` : 'at the start of the list'
-      return `omits payment ${omitted.id}; expected the ${limit} payments ${start}`
+      return {
+        because: `omits payment ${omitted.id}; expected the ${limit} payments ${start}`,
+        subject: `payment ${omitted.id}`,
+      }
     }
 
     const [onward, back] = isBackward ? ['previous', 'next'] : ['next', 'previous']
     const hasToken = (name: string) => Boolean(page.result[name])
     for (const value of [next, previous]) {
       if (!value || typeof value === 'string') continue
-      return `has a token of type ${typeof value}; expected a string`
+      return { because: `has a token of type ${typeof value}; expected a string` }
     }
-    if (next && next === previous) return 'has equal `next` and `previous` tokens; expected two'
+    if (next && next === previous)
+      return { because: 'has equal `next` and `previous` tokens; expected two' }
     if (far && !hasToken(onward) && stored.some((row) => isAfter(row, far))) {
-      return `has no \`${onward}\` token; expected one, because more payments exist`
+      return {
+        because: `has no \`${onward}\` token; expected one, because more payments exist`,
+        requirement: ['next-token', 'has-tokens'],
+      }
     }
     if (needsPrevious && near && !hasToken(back) && stored.some((row) => isAfter(near, row))) {
-      return `has no \`${back}\` token; expected one, because more payments exist`
+      return {
+        because: `has no \`${back}\` token; expected one, because more payments exist`,
+        requirement: 'has-tokens',
+      }
     }
     if (unconfirmed.length > 0) return undefined
     const possible = histories.filter((row) => mayHaveExisted(row, page))
     if (hasToken(onward) && !possible.some((row) => isAfter(row, far ?? edge))) {
-      return `has a \`${onward}\` token; expected none, because the list ends there`
+      return {
+        because: `has a \`${onward}\` token; expected none, because the list ends there`,
+        requirement: ['next-token', 'no-extra-tokens'],
+      }
     }
     if (!source && previous && near && !possible.some((row) => isAfter(near, row))) {
-      return 'has a `previous` token; expected none on the first page'
+      return {
+        because: 'has a `previous` token; expected none on the first page',
+        requirement: 'no-extra-tokens',
+      }
     }
     return undefined
   }
@@ -231,7 +264,13 @@ export function findWrongPages(run: Run, order: Order, needsPrevious = false): W
     pass.flatMap((page, index) => {
       const problem = describeProblem(page, pass[index - 1])
       if (!problem) return []
-      return [{ event: findDisplayEvent(run, page), because: `Response ${index + 1} ${problem}.` }]
+      return [
+        {
+          ...problem,
+          event: findDisplayEvent(run, page),
+          because: `Response ${index + 1} ${problem.because}.`,
+        },
+      ]
     }),
   )
   return [...malformed, ...incorrect]
@@ -264,6 +303,7 @@ export function findExpensivePages(run: Run, bound: number, maxLimit = 100): Wit
     .map(({ page, blocks }) => ({
       event: findDisplayEvent(run, page),
       because: `A page with a limit of ${limitOf(page)} accessed ${blocks} database blocks; expected at most ${bound}.`,
+      requirement: 'few-blocks',
     }))
 }
 
@@ -278,6 +318,7 @@ export function findFailedReads(run: Run): Witness[] {
   return failed.map(({ method, outcome, error, endEvent }) => ({
     event: endEvent < 0 ? undefined : endEvent,
     because: `The outcome of \`${method}\` was ${outcome}${error ? ` (${error})` : ''}; expected ok.`,
+    highlights: [method],
   }))
 }
 
@@ -316,10 +357,20 @@ function findLostWrites(run: Run): Witness[] {
   return listHistories(run).flatMap(({ id, amount, deleteSent, deleteConfirmed }) => {
     const row = stored.get(id)
     if (row && deleteConfirmed !== never) {
-      return [{ because: `Payment ${id} is still stored; expected its cancellation to delete it.` }]
+      return [
+        {
+          because: `Payment ${id} is still stored; expected its cancellation to delete it.`,
+          subject: `payment ${id}`,
+        },
+      ]
     }
     if (row?.amount === amount || deleteSent !== never) return []
-    return [{ because: `The amount of payment ${id} is ${row?.amount}; expected ${amount}.` }]
+    return [
+      {
+        because: `The amount of payment ${id} is ${row?.amount}; expected ${amount}.`,
+        subject: `payment ${id}`,
+      },
+    ]
   })
 }
 

@@ -25,8 +25,8 @@ const unchangedBehavior = [
   'Tokens are strings. They work on either instance, after a restart, with a different `limit`, and after any payment is deleted.',
 ]
 const nextTokenRule = {
+  id: 'next-token',
   text: 'A response has a `next` token if and only if more payments follow.',
-  told: ['`next` token'],
 }
 const costRule = {
   text: `With up to 2,000 payments, a request accesses at most ${maxBlocks} database blocks.`,
@@ -70,7 +70,7 @@ function findLongOutageProblem(run: Run): Witness | undefined {
   const [first, second] = run.calls('reader', 'addUp')
   if ((first?.endMs ?? run.endMs) > longOutage.startMs + longOutage.durationMs) {
     const because = `The export was still running after the API had been down for ${longOutage.durationMs} ms; expected an error.`
-    return { event: first?.event, because }
+    return { event: first?.event, because, requirement: 'gives-up' }
   }
   if (second === undefined || second.outcome === 'ok') return undefined
   // An export with small pages can still be reading when the run ends.
@@ -94,12 +94,13 @@ function findExportProblem(run: Run): Witness | undefined {
     )
     if ((payload?.token || undefined) === latest?.result.next) continue
     const because = `The reader sent the token ${payload?.token}; expected ${latest ? `${latest.result.next}, from the latest page` : 'none, because the export has just started'}.`
-    return { event, because }
+    return { event, because, requirement: 'latest-token' }
   }
   const rate = measurePeakRate(run)
   if (rate > exportLimits.callsPerSecond) {
     return {
       because: `The reader sent ${rate} calls within one second; expected at most ${exportLimits.callsPerSecond}.`,
+      requirement: 'call-rate',
     }
   }
   if (isLongOutage) return findLongOutageProblem(run)
@@ -107,7 +108,10 @@ function findExportProblem(run: Run): Witness | undefined {
   const limitMs = hasFaults ? exportLimits.durationWithFaultsMs : exportLimits.durationMs
   const durationMs = measureExportMs(run)
   if (durationMs <= limitMs) return undefined
-  return { because: `The export took ${durationMs} ms; expected at most ${limitMs} ms.` }
+  return {
+    because: `The export took ${durationMs} ms; expected at most ${limitMs} ms.`,
+    requirement: hasFaults ? undefined : 'fast-export',
+  }
 }
 
 const findGapsAndRepeats = (run: Run): Witness[] => [
@@ -233,15 +237,15 @@ export default [
     task: 'The accountant wants to see the largest payments first, and many payments have the same amount. Change `list` in `payments.ts` to provide that order.',
     checklist: [
       {
+        id: 'correct-order',
         text: 'Payments are in descending order of `amount`, and equal amounts are in descending order of `id`.',
-        told: ['expected the specified order'],
       },
       {
         text: 'Each page contains the `limit` payments that currently follow the previous page, or all of them if fewer remain.',
       },
       {
+        id: 'few-blocks',
         text: `With up to 2,000 payments, which occupy 200 database blocks, a request with a \`limit\` of up to 50 accesses at most ${maxSortedBlocks} blocks. You can change the schema with \`migrate\` from \`lib/store.ts\`.`,
-        told: ['database blocks'],
       },
     ],
     constraints: [nextTokenRule, ...unchangedBehavior],
@@ -283,14 +287,14 @@ export default [
       {
         text: 'A `previous` token returns the `limit` payments that currently come directly before its page, and a `next` token returns those directly after it.',
       },
-      { text: 'Every page is sorted newest first.', told: ['expected the specified order'] },
+      { id: 'correct-order', text: 'Every page is sorted newest first.' },
       {
+        id: 'has-tokens',
         text: 'A page that is not empty has a token for each direction in which more payments exist.',
-        told: ['token; expected one'],
       },
       {
+        id: 'no-extra-tokens',
         text: 'The first page has no `previous` token. A page that reaches the end of the list has no token for the direction in which the client is moving.',
-        told: ['token; expected none'],
       },
     ],
     constraints: [
@@ -298,7 +302,7 @@ export default [
       {
         ...costRule,
         checks: [...costRule.checks, 'tokens-work-in-both-directions'],
-        told: ['database blocks'],
+        id: 'few-blocks',
       },
       ...unchangedBehavior,
     ],
@@ -330,23 +334,23 @@ export default [
     task: 'This version of `reader.ts` needs more than 10 s to export 2,000 payments, and one failed call ends the export. Make `addUp` fast and resumable. You can choose the page size.',
     checklist: [
       {
+        id: 'fast-export',
         text: 'Without faults, it exports up to 2,000 payments within 2.5 s.',
-        told: [`expected at most ${exportLimits.durationMs} ms`],
       },
       {
+        id: 'call-rate',
         text: 'An export sends at most 10 `list` calls in any one second, including retries.',
-        told: ['calls within one second'],
       },
       {
+        id: 'latest-token',
         text: 'Each call sends the `next` token of the latest page that the reader has received, so a failure never restarts the export.',
-        told: ['sent the token'],
       },
       {
         text: 'With up to three lost messages or outages of up to 1 s, an export of any size succeeds, and one of up to 2,000 payments takes at most 8 s.',
       },
       {
+        id: 'gives-up',
         text: 'An export fails before the API has refused calls or failed to respond for 10 s.',
-        told: ['still running'],
       },
     ],
     constraints: [

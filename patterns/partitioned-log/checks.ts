@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Movement {
   id: string
   account: string
@@ -63,12 +65,15 @@ function findReorderedRecords(run: Run): Witness[] {
       )
     if (!earlier) return []
     const because = `a deposit to ${payload.account} in partition ${partition} was delivered before an older record in partition ${earlier.partition}; expected the older record first`
-    return { event, because, isBeforeOpening: earlier.payload.kind === 'open' }
+    return {
+      event,
+      because,
+      subject: payload.account,
+      isBeforeOpening: earlier.payload.kind === 'open',
+    }
   })
   // Deposits that overtake an opening come first, because the ledger rejects them.
-  return witnesses
-    .sort((a, b) => Number(b.isBeforeOpening) - Number(a.isBeforeOpening))
-    .map(({ event, because }) => ({ event, because }))
+  return witnesses.sort((a, b) => Number(b.isBeforeOpening) - Number(a.isBeforeOpening))
 }
 
 export function findIncorrectBalances(run: Run): Witness[] {
@@ -89,6 +94,7 @@ export function findIncorrectBalances(run: Run): Witness[] {
     return {
       event,
       because: `the balance of ${account} is ${actual ?? 'missing'}; expected ${expected}${cause}`,
+      subject: account,
     }
   })
 }
@@ -122,7 +128,10 @@ export function findIncorrectTotals(run: Run): Witness[] {
     const actual = totals.find((row) => row.branch === branch)?.amount
     if (Number(actual) === expected) return []
     const because = `the total of ${branch} is ${actual ?? 'missing'}; expected ${expected}`
-    return { because: `${because}${explainTotal(run, branch, Number(actual ?? 0) > expected)}` }
+    return {
+      because: `${because}${explainTotal(run, branch, Number(actual ?? 0) > expected)}`,
+      subject: branch,
+    }
   })
 }
 
@@ -149,7 +158,7 @@ export function findLostRecords(run: Run): Witness[] {
     .filter((request) => !hasRecord(run, leader, request))
     .map(({ endEvent, payload, result }) => ({
       event: endEvent,
-      subject: payload.id,
+      subject: [payload.id, leader],
       isFinal: true,
       because: `${payload.id} was acknowledged at offset ${result?.offset}, but the leader ${leader} lacks it; expected no loss`,
     }))
@@ -163,6 +172,7 @@ export function findUnreplicatedRecords(run: Run): Witness[] {
     return {
       event: request.endEvent,
       because,
+      requirement: 'replicated',
       subject: request.payload.id,
       value: count,
       limit: 2,

@@ -54,7 +54,12 @@ function findEarlyAcknowledgments(run: Run): Witness[] {
     const because = lagging
       ? `${payload.id} was acknowledged before the in-sync follower ${lagging} had confirmed it; expected no loss if that follower is elected`
       : `${payload.id} was acknowledged when 1 replica had confirmed it; expected at least 2`
-    return { event, because }
+    return {
+      event,
+      because,
+      requirement: lagging ? undefined : 'replicated',
+      subject: [payload.id, lagging],
+    }
   })
 }
 
@@ -71,10 +76,13 @@ function findBranchProblem(run: Run): Witness | undefined {
       )
     if (older === undefined) continue
     const because = `a record of the branch ${payload.branch} in partition ${partition} overtook an older one in partition ${older.partition}; expected the order of publication`
-    return { event, because }
+    return { event, because, subject: payload.branch }
   }
   if (new Set(deliveries.map(({ partition }) => partition)).size > 1) return undefined
-  return { because: 'all records are in one partition, so one consumer does all the work' }
+  return {
+    because: 'all records are in one partition, so one consumer does all the work',
+    requirement: 'parallel-branches',
+  }
 }
 
 function findUnopenedAccounts(run: Run): Witness[] {
@@ -85,6 +93,8 @@ function findUnopenedAccounts(run: Run): Witness[] {
     .map(({ id }) => ({
       event: listDeliveries(run).find(({ payload }) => payload.account === id)?.event,
       because: `${id} received a deposit but was never opened; expected no row in accounts`,
+      requirement: 'unopened-account',
+      subject: id,
     }))
 }
 
@@ -97,7 +107,7 @@ export default [
     task: 'The bank now also needs the records of each branch in order, across accounts. Here, every account uses only one branch. Change the key.',
     checklist: [
       { text: 'The records of a branch are delivered in order.' },
-      { text: 'Different branches can proceed in parallel.', told: ['in one partition'] },
+      { id: 'parallel-branches', text: 'Different branches can proceed in parallel.' },
     ],
     hint: 'Records stay in order only if they have the same key. Look at the fields of `Movement`.',
     success: 'The key determines which records stay in order, and which can run in parallel.',
@@ -129,8 +139,8 @@ export default [
         checks: ['partitions-share-records', 'account-records-read-order'],
       },
       {
+        id: 'accounts-spread',
         text: 'The accounts are spread over all three partitions, and over at least five if the `partitions` parameter is 8.',
-        told: ['partitions in use'],
       },
     ],
     constraints: [
@@ -176,6 +186,7 @@ export default [
           return {
             event,
             because: `${payload?.account} is in partitions ${first} and ${partition}; expected one partition`,
+            subject: payload?.account,
           }
         }
         const used = new Set(listDeliveries(run).map(({ partition }) => partition)).size
@@ -183,6 +194,7 @@ export default [
         if (used >= expected) return undefined
         return {
           because: `the number of partitions in use is ${used}; expected at least ${expected}`,
+          requirement: 'accounts-spread',
         }
       },
       { id: 'partitions-share-records', role: 'performance' },
@@ -270,9 +282,9 @@ export default [
         checks: ['commit-rule-is-safe', 'acknowledged-records-survive'],
       },
       {
+        id: 'replicated',
         text: 'Every acknowledged record is on at least two replicas.',
         checks: ['commit-rule-is-safe', 'acknowledged-records-replicated'],
-        told: ['expected at least 2'],
       },
       {
         text: 'Writes succeed while one follower is down, and after a failover.',
@@ -367,8 +379,8 @@ export default [
         checks: ['any-order', 'every-record-read'],
       },
       {
+        id: 'unopened-account',
         text: 'An account that is never opened gets no row in `accounts`, and its deposits do not hold up other records.',
-        told: ['never opened'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { copyrightedAudio } from './lab.ts'
 
+export const explicitSubjects = true
+
 export const listOutcomes = (run: Run): MessageView[] =>
   [...run.published('video.published'), ...run.published('video.flagged')].sort(
     (a, b) => a.event - b.event,
@@ -42,10 +44,17 @@ export function findLateVideos(run: Run, limitMs: number): Witness[] {
   const outcomes = indexOutcomes(run)
   return run.requests().flatMap(({ payload: { videoId }, sentMs, event }) => {
     const outcome = outcomes.get(videoId)
-    if (!outcome) return { event, because: `${videoId} was not completed; expected an outcome` }
+    if (!outcome)
+      return {
+        event,
+        because: `${videoId} was not completed; expected an outcome`,
+        subject: videoId,
+      }
     const latencyMs = Math.ceil(outcome.atMs - sentMs)
     const because = `${videoId} took ${latencyMs} ms; expected at most ${limitMs} ms`
-    return latencyMs > limitMs ? { event: outcome.event, because } : []
+    return latencyMs > limitMs
+      ? { event: outcome.event, because, requirement: 'fast-burst', subject: videoId }
+      : []
   })
 }
 
@@ -57,13 +66,13 @@ export function findLostVideos(run: Run): Witness[] {
     const deadLetter = run.events('deadLetter').find((entry) => entry.request === request)
     if (!deadLetter) {
       const because = `${videoId} was accepted but has no outcome; expected it to be published, flagged, or dead-lettered`
-      return { event, because }
+      return { event, because, subject: videoId }
     }
     const calls = listTranslations(run, videoId)
     const retriedMs = (calls.at(-1)?.sentMs ?? 0) - (calls[0]?.sentMs ?? 0)
     if (retriedMs >= 3_000 && calls.at(-1)?.outcome !== 'ok') return []
     const because = `${videoId} was dead-lettered too early; expected that only after 3 s of failed translations`
-    return { event: deadLetter.event, because }
+    return { event: deadLetter.event, because, subject: videoId }
   })
 }
 
@@ -80,7 +89,11 @@ function findWrongOutcomes(run: Run): Witness[] {
   const firstOutcomes = indexOutcomes(run)
   return listOutcomes(run).flatMap(({ payload, event, name, id }) => {
     const videoId: string = payload?.videoId
-    const violation = (problem: string): Witness => ({ event, because: `${videoId} ${problem}` })
+    const violation = (problem: string): Witness => ({
+      event,
+      because: `${videoId} ${problem}`,
+      subject: videoId,
+    })
     if (!run.requests().some((upload) => upload.payload.videoId === videoId))
       return violation('has an outcome; expected outcomes only for uploaded videos')
     const results = run
@@ -117,7 +130,7 @@ function findWrongVerdicts(run: Run): Witness[] {
     const isInfringing = copyrightedAudio.includes(audio.get(payload?.videoId))
     const expected = isInfringing ? 'video.flagged' : 'video.published'
     const because = `${payload?.videoId} was sent to \`${name}\`; expected \`${expected}\``
-    return name === expected ? [] : { event, because }
+    return name === expected ? [] : { event, because, subject: payload?.videoId }
   })
 }
 

@@ -73,7 +73,7 @@ function findAbandonedVideos(run: Run): Witness[] {
     const deadLetter = run.events('deadLetter').find((entry) => entry.request === request)
     if (!deadLetter || completed.has(videoId)) return []
     const because = `${videoId} was dead-lettered although the translator can translate it; expected an outcome`
-    return { event: deadLetter.event, because }
+    return { event: deadLetter.event, because, subject: videoId }
   })
 }
 
@@ -84,7 +84,14 @@ function findLateCalls(run: Run): Witness[] {
       ({ sentMs, endMs }) => (endMs ?? sentMs) > (calls[0]?.sentMs ?? 0) + 8_000,
     )
     const because = `${videoId} had a call in progress more than 8 s after its first call; expected none`
-    return tooLate ? { event: tooLate.event, because } : []
+    return tooLate
+      ? {
+          event: tooLate.event,
+          because,
+          requirement: ['bounded-calls', 'retry-period'],
+          subject: videoId,
+        }
+      : []
   })
 }
 
@@ -93,7 +100,9 @@ function findExcessiveCalls(run: Run): Witness[] {
     const calls = listTranslations(run, videoId)
     const tooMany = calls[20]
     const because = `${videoId} caused ${calls.length} translation calls; expected at most 20`
-    return tooMany ? { event: tooMany.event, because } : []
+    return tooMany
+      ? { event: tooMany.event, because, requirement: 'bounded-calls', subject: videoId }
+      : []
   })
 }
 
@@ -103,7 +112,7 @@ function findUndeliveredOutcomes(run: Run): Witness[] {
     if (run.deliveries(name).some((entry) => entry.id === id && entry.to.startsWith('studio')))
       return []
     const because = `the outcome of ${payload?.videoId} never reached the studio; expected it to survive a broker crash`
-    return { event, because }
+    return { event, because, subject: payload?.videoId }
   })
 }
 
@@ -115,16 +124,18 @@ function findMissingFiles(run: Run): Witness[] {
       return {
         event,
         because: `the encoder sent nothing to \`parts\` for ${videoId}; expected its result`,
+        requirement: 'files-forwarded',
+        subject: videoId,
       }
     if (part.payload?.result?.files === undefined) {
       const because = `the encoder sent ${videoId} to \`parts\` without its files; expected the result of \`encode\``
-      return { event: part.event, because }
+      return { event: part.event, because, requirement: 'files-forwarded', subject: videoId }
     }
     // The value of an acknowledgment is the event of its delivery.
     const ack = run.events('ack').find(({ value }) => value === event)
     if (!ack || ack.event > part.event) return []
     const because = `the encoder acknowledged ${videoId} before the broker had its result, so a crash could lose it; expected the handler to wait`
-    return { event: ack.event, because }
+    return { event: ack.event, because, requirement: 'acknowledges-last', subject: videoId }
   })
 }
 
@@ -135,6 +146,8 @@ function findNoisyTranslations(run: Run): Witness[] {
     .map(({ event, payload }) => ({
       event,
       because: `${payload?.videoId} was translated with its noise; expected \`translate\` to read the output of \`removeNoise\``,
+      requirement: 'noise-removed',
+      subject: payload?.videoId,
     }))
 }
 
@@ -149,9 +162,14 @@ function findBrokenPipes(run: Run): Witness[] {
         return {
           event,
           because: `${subject}, which no filter read; expected it to reach \`parts\``,
+          subject: payload?.videoId,
         }
       if (name !== 'parts' || payload?.result) return []
-      return { event, because: `${subject} as a \`Video\`; expected a \`Part\` with its subtitles` }
+      return {
+        event,
+        because: `${subject} as a \`Video\`; expected a \`Part\` with its subtitles`,
+        subject: payload?.videoId,
+      }
     })
 }
 
@@ -163,7 +181,7 @@ export default [
     title: 'Insert a filter into the pipeline',
     task: 'Background noise causes mistakes in the subtitles. The podcast team already has a filter for that, `removeNoise`. Add it to the pipeline without changing either filter.',
     checklist: [
-      { text: 'The translator receives only audio without noise.', told: ['with its noise'] },
+      { id: 'noise-removed', text: 'The translator receives only audio without noise.' },
       {
         text: 'The publisher still receives the subtitles of every video.',
         checks: ['filters-are-connected', 'every-film-published-flagged'],
@@ -192,10 +210,10 @@ export default [
     title: 'Connect the encoder to the next pipe',
     task: 'The encoder does its work, but no video is ever completed. Finish the filter in `encode.ts`.',
     checklist: [
-      { text: 'The publisher receives the files of every video.', told: ['`parts`'] },
+      { id: 'files-forwarded', text: 'The publisher receives the files of every video.' },
       {
+        id: 'acknowledges-last',
         text: 'The encoder acknowledges a video only after the broker has stored its result.',
-        told: ['acknowledged'],
       },
     ],
     hint: 'A filter reads a message, transforms it, and waits until the next pipe has the result.',
@@ -221,8 +239,8 @@ export default [
     task: 'In this version, the subtitles filter retries a corrupt video forever. Change `subtitles.ts` so that the broker dead-letters a video whose translation keeps failing. The translator reports permanent and temporary failures in the same way, and it can also crash or hang.',
     checklist: [
       {
+        id: 'bounded-calls',
         text: 'A video causes at most 20 calls, all of which end within 8 s of the first.',
-        told: ['translation calls', 'after its first call'],
       },
       {
         text: 'A video is dead-lettered only after at least 3 s of retries, and every other video is completed with its translated subtitles.',
@@ -369,8 +387,8 @@ export default [
     task: 'With two transcoders, the burst takes more than 700 ms, because videos queue up in front of the subtitles filter. Change `subtitles.ts` so that the filter keeps up without another machine.',
     checklist: [
       {
+        id: 'fast-burst',
         text: 'Every video of the burst is completed within 600 ms of its upload.',
-        told: ['expected at most 600 ms'],
       },
       {
         text: 'Videos may be late but are still completed if the filter or the broker crashes, if a message that the filter sends does not reach the broker, or if translations take up to 150 ms.',
@@ -383,8 +401,8 @@ export default [
         checks: ['complete-outcomes'],
       },
       {
+        id: 'retry-period',
         text: 'If the translator keeps failing, hangs, or is down, the filter retries each video for 3 to 8 s after its first call, even across brief restarts, and the broker then dead-letters the video.',
-        told: ['after its first call'],
       },
     ],
     hint: 'Find out what the CPU does while the filter waits for the translator, and then look at the options of `subscribe`.',

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { finalCheckoutMs, writeDelayMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index + 1)
 export const getInitialPrice = (product: number): number => 5 + ((product * 7919) % 95)
 
@@ -58,7 +60,11 @@ export function findIncorrectPrices(run: Run): Witness[] {
     const actual = `product ${product} costs ${JSON.stringify(read.result.price)} at checkout`
     const isCopied = read.result.price === read.result.page?.price
     const cause = isCopied ? ', which is the price of its page' : ''
-    return { event: read.endEvent, because: `${actual}${cause}; expected ${valid.join(' or ')}` }
+    return {
+      event: read.endEvent,
+      because: `${actual}${cause}; expected ${valid.join(' or ')}`,
+      subject: `product ${product}`,
+    }
   })
   const averages = listResponses(run, 'average').flatMap((read) => {
     const valid = listValidAverages(run, read)
@@ -90,6 +96,7 @@ export function findStalePages(run: Run): Witness[] {
         return {
           event,
           because: `the last checkout of product ${product} failed; expected a price`,
+          subject: `product ${product}`,
         }
       if (result.page?.price === result.price) return []
       const actual = `the page of product ${product} still shows ${result.page?.price}`
@@ -97,6 +104,8 @@ export function findStalePages(run: Run): Witness[] {
       return {
         event: endEvent,
         because: `${actual}, ${cause}; expected the checkout price, ${result.price}`,
+        subject: `product ${product}`,
+        highlights: [result.page?.price, result.price],
       }
     })
 }
@@ -125,7 +134,11 @@ export function findRevertedPages(run: Run): Witness[] {
     )
     if (!newer) return []
     const actual = `the page of product ${product} returned to version ${page.version}`
-    return { event: endEvent, because: `${actual}; expected at least ${newer.result.page.version}` }
+    return {
+      event: endEvent,
+      because: `${actual}; expected at least ${newer.result.page.version}`,
+      subject: `product ${product}`,
+    }
   })
 }
 
@@ -146,7 +159,7 @@ function findIncorrectPages(run: Run): Witness[] {
       range(16).every(hasAttribute)
     if (isCorrect) return []
     const because = `the page of product ${product} is incorrect; expected its ID, name, version, 16 attributes, and one of its prices`
-    return { event: read.endEvent, because }
+    return { event: read.endEvent, because, subject: `product ${product}` }
   })
 }
 
@@ -192,7 +205,7 @@ export function findStaleQuotes(run: Run): Witness[] {
     const valid = listValidPrices(run, read.payload.product, read)
     if (valid.includes(read.result?.price)) return []
     const because = `product ${read.payload.product} is quoted at ${read.result?.price}; expected ${valid.join(' or ')}, which the catalogue had already confirmed`
-    return { event: read.endEvent, because }
+    return { event: read.endEvent, because, subject: `product ${read.payload.product}` }
   })
 }
 
@@ -240,6 +253,7 @@ export default [
         return {
           event: listResponses(run, method)[0]?.endEvent,
           because: `the query \`${method}\` accesses ${blocks} blocks; expected at most ${limit}`,
+          highlights: [method],
         }
       }),
     {

@@ -33,7 +33,7 @@ function findExcessWrites(run: Run): Witness[] {
   const limit = hasFaults ? maxWrites : 20
   if (writes.length <= limit) return []
   const because = `the catalogue called \`put\` ${writes.length} times; expected at most ${limit}`
-  return [{ event: writes[limit]!.event, because }]
+  return [{ event: writes[limit]!.event, because, requirement: 'few-writes' }]
 }
 
 /** Finds pages whose version and price belong to neither the initial nor a received document. */
@@ -48,7 +48,12 @@ function findMixedPages(run: Run): Witness[] {
     )
     if (isKnown) return []
     const actual = `the page of product ${product} has version ${page?.version} and price ${page?.price}`
-    return { event: endEvent, because: `${actual}; expected the price of that version` }
+    return {
+      event: endEvent,
+      because: `${actual}; expected the price of that version`,
+      requirement: 'price-matches-version',
+      subject: [`product ${product}`, `price ${page?.price}`],
+    }
   })
 }
 
@@ -64,7 +69,11 @@ function findLostWrites(run: Run): Witness[] {
     if (!newer) return []
     const actual = `the page of product ${payload.product} has version ${version}`
     const expected = `at least ${newer.payload.version}, which \`put\` has confirmed`
-    return { event: endEvent, because: `${actual}; expected ${expected}` }
+    return {
+      event: endEvent,
+      because: `${actual}; expected ${expected}`,
+      requirement: 'reads-own-write',
+    }
   })
 }
 
@@ -162,8 +171,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'few-writes',
         text: `The catalogue calls \`put\` at most 20 times in a run without faults and at most ${maxWrites} times in any other run.`,
-        told: ['the catalogue called'],
       },
       {
         text: 'Its writes do not overload a slow database so that checkouts time out.',
@@ -257,8 +266,8 @@ export default [
         trials: ['main'],
       },
       {
+        id: 'reads-own-write',
         text: 'After `put` succeeds, the page shows that version or a newer one.',
-        told: ['has confirmed'],
       },
       { text: 'This holds if the service or its database restarts, and if writes are repeated.' },
       {
@@ -267,7 +276,7 @@ export default [
       },
     ],
     constraints: [
-      { text: 'Each page has the price of its version.', told: ['the price of that version'] },
+      { id: 'price-matches-version', text: 'Each page has the price of its version.' },
       { text: 'Each page is a complete document.', checks: ['pages-complete'] },
       { text: 'Reading a page accesses at most 6 blocks.', checks: ['no-question-touches-far'] },
     ],
@@ -309,8 +318,8 @@ export default [
     task: 'The catalogue stores products as documents, so the average price reads all of them. Change `lib/products.ts` so that it reads much less.',
     checklist: [
       {
+        id: 'cheap-average',
         text: `Each \`average\` request accesses at most ${blockLimits.average} blocks.`,
-        told: ['the average accesses'],
       },
       {
         text: 'Averages and checkouts include a price change as soon as it is confirmed.',
@@ -350,6 +359,7 @@ export default [
         if (blocks <= blockLimits.average) return findDivergedAverage(run)
         return {
           because: `the average accesses ${blocks} blocks; expected at most ${blockLimits.average}`,
+          requirement: 'cheap-average',
         }
       },
       { role: 'performance' },

@@ -1,5 +1,7 @@
 import { always, compare, eventually, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export interface Order {
   id: string
   customer: string
@@ -55,10 +57,10 @@ function findWrongRowCounts(run: Run, service: string, table: string): Witness[]
     const count = rows.filter((row) => row.order_id === id).length
     if (count === 1) return []
     const because = `${id} has ${count} ${table}; expected 1`
-    if (count > 1) return [{ event, because }]
+    if (count > 1) return [{ event, because, subject: id }]
     const cause = explainMissingRow(run, service === 'mailer' ? 'notification' : service, id)
     const missing = { service, table, column: 'order_id', value: id }
-    return [{ event, because: `${because}. ${cause}`, missing }]
+    return [{ event, because: `${because}. ${cause}`, subject: id, missing }]
   })
 }
 
@@ -80,6 +82,7 @@ function findWrongValues(
       .filter(([column, field]) => row[column] !== order[field])
       .map(([column, field]) => ({
         because: `${table}.${column} is ${row[column]} for ${order.id}; expected ${order[field]}`,
+        subject: order.id,
       }))
   })
 }
@@ -105,6 +108,7 @@ export function findMissingPurchases(run: Run): Witness[] {
     .map(({ event, program, id }) => ({
       event,
       because: `${program} has 0 purchases for ${id}; expected 1. ${explainMissingRow(run, program, id)}`,
+      subject: [id, program],
     }))
 }
 
@@ -153,6 +157,7 @@ export default [
         .map(({ event, payload, outcome }) => ({
           event,
           because: `${payload.id} ended as ${outcome} without an acceptance; expected one`,
+          subject: payload.id,
         })),
     // The order service and the broker must be available for this check to pass.
     { id: 'listener-down-costs-no', role: 'performance' },
@@ -166,7 +171,7 @@ export default [
       if (!last) return undefined
       const count = countMessages(run, last.request)
       const because = `the order service sent ${count} messages for ${last.payload.id}; expected 1`
-      return { event: last.event, because }
+      return { event: last.event, because, subject: last.payload.id }
     },
     { id: 'order-costs-sender-message', role: 'performance' },
   ),
@@ -182,7 +187,7 @@ export default [
         const actual = Number(recorded.includes(payload.id))
         const expected = Number(atMs > started.atMs)
         const because = `${program} has ${actual} purchases for ${payload.id}; expected ${expected}`
-        return actual === expected ? [] : [{ event, because }]
+        return actual === expected ? [] : [{ event, because, subject: payload.id }]
       })
     },
     {

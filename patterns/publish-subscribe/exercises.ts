@@ -61,6 +61,8 @@ function findUnacknowledgedEvent(run: Run, service: Subscriber): Witness | undef
   return {
     event: failed.event,
     because: `${actual}; expected every event, including a duplicate, to be acknowledged`,
+    requirement: 'events-acknowledged',
+    subject: failed.id,
   }
 }
 
@@ -77,7 +79,12 @@ function findSlowRecovery(run: Run, service: Subscriber): Witness | undefined {
     if (ack.atMs <= Math.max(recovery.atMs, published.atMs) + limits.recoveryMs) continue
     const delayMs = Math.ceil(ack.atMs - recovery.atMs)
     const actual = `${ack.instance} acknowledged ${published.id} ${delayMs} ms after the outage`
-    return { event: ack.event, because: `${actual}; expected at most ${limits.recoveryMs} ms` }
+    return {
+      event: ack.event,
+      because: `${actual}; expected at most ${limits.recoveryMs} ms`,
+      requirement: 'catches-up',
+      subject: published.id,
+    }
   }
   return undefined
 }
@@ -94,12 +101,20 @@ function findUndividedWork(run: Run): Witness | undefined {
     const count = deliveries.filter((other) => other.id === id).length
     const cause = 'Its instances have separate subscriptions'
     if (count > 1)
-      return { event, because: `billing received ${count} copies of ${id}; expected 1. ${cause}` }
+      return {
+        event,
+        because: `billing received ${count} copies of ${id}; expected 1. ${cause}`,
+        requirement: 'work-shared',
+        subject: id,
+      }
   }
   const active = new Set(deliveries.map(({ to }) => to)).size
   const expected = run.knobs.billingInstances
   if (active < expected)
-    return { because: `${active} billing instances received events; expected ${expected}` }
+    return {
+      because: `${active} billing instances received events; expected ${expected}`,
+      requirement: 'work-shared',
+    }
   const invoices = run.table('billing', 'invoices').length
   const orders = run.published('OrderPlaced').length
   if (invoices >= orders) return findUnfinishedEvent(run, 'billing')
@@ -128,7 +143,10 @@ function findWrongBalances(run: Run): Witness[] {
     const cause = isRepeated ? '. Loyalty received at least one event more than once' : ''
     return points === due
       ? []
-      : { because: `the balance of ${account} is ${points}; expected ${due}${cause}` }
+      : {
+          because: `the balance of ${account} is ${points}; expected ${due}${cause}`,
+          subject: account.split(' in '),
+        }
   })
 }
 
@@ -166,7 +184,11 @@ function findExcessiveRate(run: Run): Witness | undefined {
   )
   if (!excess) return undefined
   const actual = `notification sent ${limit + 1} requests within one second`
-  return { event: excess.event, because: `${actual}; expected at most ${limit}` }
+  return {
+    event: excess.event,
+    because: `${actual}; expected at most ${limit}`,
+    requirement: 'mailer-limits',
+  }
 }
 
 function findMissedLimit(run: Run): Witness | undefined {
@@ -175,13 +197,19 @@ function findMissedLimit(run: Run): Witness | undefined {
   const requests = measureConcurrentRequests(run)
   if (requests > limits.concurrentRequests) {
     const actual = `mailer received ${requests} concurrent requests`
-    return { because: `${actual}; expected at most ${limits.concurrentRequests}` }
+    return {
+      because: `${actual}; expected at most ${limits.concurrentRequests}`,
+      requirement: 'mailer-limits',
+    }
   }
   const hasOtherFaults = run.events('crash').length > 1 || run.events('drop').length > 0
   const catchUpMs = measureCatchUpMs(run)
   if (hasOtherFaults || catchUpMs <= limits.catchUpMs)
     return findUnacknowledgedEvent(run, 'notification')
-  return { because: `the backlog took ${catchUpMs} ms; expected at most ${limits.catchUpMs} ms` }
+  return {
+    because: `the backlog took ${catchUpMs} ms; expected at most ${limits.catchUpMs} ms`,
+    requirement: 'fast-backlog',
+  }
 }
 
 export default [
@@ -232,16 +260,16 @@ export default [
         ],
       },
       {
+        id: 'work-shared',
         text: 'The billing instances share the work. Each receives some events, and an event reaches a second instance only if it is redelivered.',
-        told: ['copies of', 'instances received events'],
       },
     ],
     constraints: [
       'Billing or its database can be down for up to 2.5 s.',
-      { text: 'Billing catches up within 1 s after an outage.', told: ['after the outage'] },
+      { id: 'catches-up', text: 'Billing catches up within 1 s after an outage.' },
       {
+        id: 'events-acknowledged',
         text: 'Billing acknowledges every event, including a duplicate.',
-        told: ['did not acknowledge'],
       },
     ],
     success: 'Billing now has its own subscription, and its instances form one consumer group.',
@@ -289,10 +317,10 @@ export default [
         text: 'The service keeps both tables and still records every purchase.',
         checks: ['every-group-handles-every', 'rows-match-orders'],
       },
-      { text: 'It catches up within 1 s after an outage.', told: ['after the outage'] },
+      { id: 'catches-up', text: 'It catches up within 1 s after an outage.' },
       {
+        id: 'events-acknowledged',
         text: 'It acknowledges every event, including a duplicate.',
-        told: ['did not acknowledge'],
       },
     ],
     success: 'This is an idempotent subscriber, and the publisher did not change.',
@@ -328,12 +356,12 @@ export default [
     task: 'After its restart, the notification service needs about 350 ms to send the eight emails in its backlog. Change `notification.ts` so that it catches up sooner.',
     checklist: [
       {
+        id: 'fast-backlog',
         text: '`mailer` confirms all eight emails within 150 ms of the restart.',
-        told: ['the backlog took'],
       },
       {
+        id: 'mailer-limits',
         text: '`mailer` receives at most four concurrent requests and 200 requests per second, including failed ones.',
-        told: ['concurrent requests', 'within one second'],
       },
       {
         text: 'Every order still receives exactly one email, addressed to its customer.',
@@ -343,8 +371,8 @@ export default [
     constraints: [
       'Either service can crash and stay down for up to 2.5 s, and a request or a response can be lost. The 150 ms limit does not apply under these additional faults.',
       {
+        id: 'events-acknowledged',
         text: 'Every event is processed and acknowledged before the run ends at 4 s.',
-        told: ['did not acknowledge'],
       },
     ],
     success: 'This subscriber now processes several events at a time, within the provider’s limit.',

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 /** A client request, together with the calls to the API that it caused. */
 export interface ClientRequest {
   readonly call: CallView

@@ -29,21 +29,33 @@ function findWrongDelay(run: Run): Witness | undefined {
       updatedMs = arrivedMs
       const dueMs = Math.max(0, (1 - tokens) / tokensPerMs)
       const heldMs = (apiCalls[0]?.sentMs ?? call.endMs ?? run.endMs) - arrivedMs
-      const report = (observed: string, expected: string) => ({
+      const report = (observed: string, expected: string, requirement?: string) => ({
         event: call.event,
         because: `A request whose token was due in ${formatMs(dueMs)} was ${observed}. Expected ${expected}.`,
+        requirement,
       })
       if (!isAdmitted) {
-        if (dueMs < maxDelayMs - toleranceMs) return report('rejected', 'it to be accepted')
-        if (heldMs > toleranceMs) return report(`rejected after ${formatMs(heldMs)}`, 'no delay')
+        if (dueMs < maxDelayMs - toleranceMs)
+          return report('rejected', 'it to be accepted', 'forwarded-when-due')
+        if (heldMs > toleranceMs)
+          return report(`rejected after ${formatMs(heldMs)}`, 'no delay', 'rejects-immediately')
         continue
       }
-      if (dueMs > maxDelayMs + toleranceMs) return report('accepted', 'status 429')
+      if (dueMs > maxDelayMs + toleranceMs)
+        return report('accepted', 'status 429', 'rejects-immediately')
       if (apiCalls.length === 0 && status !== 503) {
-        return report(`never forwarded and ended with ${describeResult(call)}`, 'an API call')
+        return report(
+          `never forwarded and ended with ${describeResult(call)}`,
+          'an API call',
+          'forwarded-when-due',
+        )
       }
       if (Math.abs(heldMs - dueMs) > toleranceMs) {
-        return report(`held for ${formatMs(heldMs)}`, `a difference of at most ${toleranceMs} ms`)
+        return report(
+          `held for ${formatMs(heldMs)}`,
+          `a difference of at most ${toleranceMs} ms`,
+          'forwarded-when-due',
+        )
       }
       tokens -= 1
     }
@@ -138,7 +150,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
   const failed = run.requests().find(({ http }) => !allowed.includes(http?.status ?? 0))
   if (failed) {
     const because = `A request ended with ${describeResult(failed)}. Expected one of the statuses ${allowed.join(', ')} in this scenario.`
-    return { event: failed.event, because }
+    return { event: failed.event, because, requirement: 'no-needless-shedding' }
   }
   // A slow API cannot meet the targets. The lab's checks still enforce the concurrency limit.
   if (run.scenario !== 'crowd' || run.events('slow').length > 0) return undefined
@@ -154,6 +166,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
         { atLeast: minOrdersPercent },
       ),
       because: `Only ${percent}% of the orders succeeded. Expected at least ${minOrdersPercent}%.`,
+      requirement: 'orders-succeed',
     }
   }
   const throughput = measureThroughput(run)
@@ -169,6 +182,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
         },
       ),
       because: `The throughput was ${throughput} successful requests per second. Expected at least ${minThroughput}.`,
+      requirement: 'throughput',
     }
   }
   const allowedMs = run.knobs.inside * run.knobs.callMs + 50
@@ -178,6 +192,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
       event: late.event,
       ...evidence.latency('Latency of requests', run.requests(), { atMost: allowedMs }),
       because: `A response took ${formatMs(getLatencyMs(run, late))}. Expected at most ${formatMs(allowedMs)}.`,
+      requirement: 'timely-response',
     }
   )
 }
@@ -271,12 +286,12 @@ export default [
     task: 'The gateway rejects a request even if the next token is only a few milliseconds away. Make it hold such requests instead, in order of arrival for each user.',
     checklist: [
       {
+        id: 'forwarded-when-due',
         text: 'A request is forwarded when its own token is due, if that is within 1 s.',
-        told: ['held for', 'never forwarded', 'it to be accepted'],
       },
       {
+        id: 'rejects-immediately',
         text: 'Any other request gets 429 immediately and is not counted.',
-        told: ['Expected status 429', 'Expected no delay'],
       },
       {
         text: '`Retry-After` is the time until a retry would be held or forwarded, rounded up to whole seconds.',
@@ -397,22 +412,22 @@ export default [
     title: 'Prioritize orders during load shedding',
     task: 'One request in five is a `POST /orders`, and the overloaded gateway sheds orders as often as price lookups. Change the load shedder so that it prefers orders.',
     checklist: [
-      { text: 'At least 95% of the orders succeed.', told: ['of the orders succeeded'] },
-      { text: 'At least 90 requests per second succeed in total.', told: ['The throughput was'] },
+      { id: 'orders-succeed', text: 'At least 95% of the orders succeed.' },
+      { id: 'throughput', text: 'At least 90 requests per second succeed in total.' },
       {
         text: 'The requests in flight never exceed the parameter `maxInFlight`, even if the API is too slow for the orders alone.',
         checks: ['concurrency-limit'],
       },
     ],
     constraints: [
-      { text: 'Every response arrives within 200 ms.', told: ['A response took'] },
+      { id: 'timely-response', text: 'Every response arrives within 200 ms.' },
       {
         text: "Every response is either the API's or a 503 with a `Retry-After` of one or more whole seconds.",
         checks: ['responses-match-api', 'retry-after-format'],
       },
       {
+        id: 'no-needless-shedding',
         text: 'No request is shed in the other scenarios, where `maxInFlight` is 500.',
-        told: ['Expected one of the statuses'],
       },
       'Grading also slows the API down, with `maxInFlight` at 15 and at a smaller value. The success and latency targets do not apply in those runs.',
     ],

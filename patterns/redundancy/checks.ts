@@ -1,5 +1,15 @@
-import { always, type CallView, compare, eventually, type Run, sometimes } from 'orrery'
+import {
+  always,
+  type CallView,
+  compare,
+  eventually,
+  type Run,
+  sometimes,
+  type Witness,
+} from 'orrery'
 import { priceCpuMs } from './lab.ts'
+
+export const explicitSubjects = true
 
 type Ticket = { buyer: string; seat: number; term: number }
 
@@ -43,7 +53,13 @@ function findDoubleSales(run: Run) {
       `${first.term === write.term ? '' : 'split brain: '}${write.call?.from} (term ` +
       `${write.term}) sold seat ${write.seat}, which ${first.call?.from} (term ${first.term}) ` +
       'had already sold; expected one buyer per seat'
-    return [{ ...(write.call && { event: write.call.lastEvent }), because }]
+    return [
+      {
+        ...(write.call && { event: write.call.lastEvent }),
+        because,
+        subject: [`seat ${write.seat}`, write.call?.from, first.call?.from],
+      },
+    ]
   })
 }
 
@@ -59,22 +75,29 @@ export function findStaleTickets(run: Run) {
     const because =
       `the ledger stored seat ${seat} from term ${term} after term ${later.result.term} ` +
       'had begun; expected it to reject the write'
-    return [{ ...at(call), because }]
+    return [{ ...at(call), because, subject: `seat ${seat}` }]
   })
 }
 
 function findWrongSeats(run: Run) {
   const tickets = listTickets(run)
-  return listRequests(run, 'sell').flatMap((call) => {
+  return listRequests(run, 'sell').flatMap((call): Witness[] => {
     const { buyer } = call.payload
     const seats = tickets.filter((ticket) => ticket.buyer === buyer).map(({ seat }) => seat)
     const event = call.endEvent
     if (seats.length > 1)
-      return [{ event, because: `${buyer} has ${seats.length} tickets, but expected one` }]
+      return [
+        {
+          event,
+          because: `${buyer} has ${seats.length} tickets, but expected one`,
+          requirement: ['current-term-writes', 'one-ticket-per-buyer'],
+          subject: buyer,
+        },
+      ]
     if (!succeeded(call) || (seats.length === 1 && seats[0] === call.result?.seat)) return []
     const stored = seats.length === 0 ? 'no ticket' : `seat ${seats[0]}`
     const because = `${buyer} received seat ${call.result?.seat}, but the ledger stores ${stored}`
-    return [{ event, because }]
+    return [{ event, because, requirement: 'current-term-writes', subject: buyer }]
   })
 }
 
@@ -122,6 +145,7 @@ export const findLateDetections = (run: Run, limitMs: number) =>
       event,
       related,
       because: `detecting the crash took ${tookMs} ms, but the limit is ${limitMs} ms`,
+      requirement: 'fast-detection',
     }))
 
 /** Finds the elections that replaced a leader that had not crashed. */
@@ -133,7 +157,7 @@ export function findFalsePositives(run: Run) {
       .events('crash')
       .some((e) => e.instance === previous.from && e.event > previous.event && e.event < endEvent)
     const because = `${from} replaced ${previous.from}, which had not crashed`
-    return hasCrashed ? [] : [{ event: endEvent, because }]
+    return hasCrashed ? [] : [{ event: endEvent, because, requirement: 'tolerates-pause' }]
   })
 }
 

@@ -5,6 +5,7 @@ import {
   duplicate,
   evidence,
   exercise,
+  forRequirement,
   partition,
   pause,
   type Run,
@@ -62,10 +63,11 @@ function findWrongWriteResponses(run: Run): Witness[] {
   const elections = run.calls('ledger', 'elect')
   return run.calls('ledger', 'write').flatMap((call) => {
     const { outcome, payload, result, event: sentEvent, endEvent: event } = call
-    const report = (problem: string) => [
-      { event, because: `a write in term ${payload.term} ${problem}` },
+    const report = (problem: string, requirement?: string) => [
+      { event, because: `a write in term ${payload.term} ${problem}`, requirement },
     ]
-    if (outcome === 'failed' && !hasLedgerCrash(run)) return report('threw; expected a response')
+    if (outcome === 'failed' && !hasLedgerCrash(run))
+      return report('threw; expected a response', 'current-term-writes')
     if (outcome !== 'ok') return []
     const newer = listElections(run).find(
       (election) => election.result.term > payload.term && election.endEvent < sentEvent,
@@ -76,11 +78,16 @@ function findWrongWriteResponses(run: Run): Witness[] {
       const mayHaveEnded = elections.some(
         (election) => election.event < event && election.payload.afterTerm >= payload.term,
       )
-      return mayHaveEnded ? [] : report('was rejected, but that term had not ended')
+      return mayHaveEnded
+        ? []
+        : report('was rejected, but that term had not ended', 'current-term-writes')
     }
     const seat = tickets.find(({ buyer }) => buyer === payload.buyer)?.seat
     if (result?.ok === true && seat !== undefined && result.seat === seat) return []
-    return report(`returned ${JSON.stringify(result)}, but the stored seat is ${seat}`)
+    return report(
+      `returned ${JSON.stringify(result)}, but the stored seat is ${seat}`,
+      'current-term-writes',
+    )
   })
 }
 
@@ -182,11 +189,14 @@ function readsTermUnderLock(statements: string[]) {
 }
 
 const findUnlockedWrites = (run: Run) =>
-  findUnprotectedWrites(
-    run,
-    readsTermUnderLock,
-    'the transaction that inserts a ticket did not lock the leadership row against updates ' +
-      'when it read the term, so on a PostgreSQL server an election could commit before it',
+  forRequirement(
+    ['locks-leadership', 'fencing-unchanged'],
+    findUnprotectedWrites(
+      run,
+      readsTermUnderLock,
+      'the transaction that inserts a ticket did not lock the leadership row against updates ' +
+        'when it read the term, so on a PostgreSQL server an election could commit before it',
+    ),
   )
 
 /** A statement's snapshot predates its own lock, so the lookup must be a later statement. */
@@ -200,11 +210,14 @@ function findRacingInserts(run: Run) {
   // Another check reports actual duplicates.
   if (new Set(buyers).size < buyers.length) return []
   if (listStatements(run).some(({ sql }) => uniqueBuyer.test(sql))) return []
-  return findUnprotectedWrites(
-    run,
-    hasLookupUnderLock,
-    'on a PostgreSQL server, two concurrent writes could both insert a ticket for this buyer; ' +
-      'expected a unique constraint, or a lookup after an exclusive lock on a row that exists',
+  return forRequirement(
+    'one-ticket-per-buyer',
+    findUnprotectedWrites(
+      run,
+      hasLookupUnderLock,
+      'on a PostgreSQL server, two concurrent writes could both insert a ticket for this buyer; ' +
+        'expected a unique constraint, or a lookup after an exclusive lock on a row that exists',
+    ),
   )
 }
 
@@ -219,6 +232,7 @@ const findForwardedInvalidPurchases = (run: Run): Witness[] =>
     .map(({ event, payload }) => ({
       event,
       because: `the gateway accepted ${JSON.stringify(payload)}; expected a validation error`,
+      requirement: 'fencing-unchanged',
     }))
 
 /**
@@ -241,18 +255,23 @@ function findUnsafeTimeouts(run: Run): Witness[] {
     const gaps = times.slice(1).map((sentMs, previous) => sentMs - times[previous]!)
     const minimumMs = Math.round(run.percentile(gaps, 0.5)) + maxPauseMs + maxLatencyMs
     const silenceMs = Math.round(successor.sentMs - times.at(-1)!)
-    const report = (problem: string) => [
+    const report = (problem: string, requirement?: string) => [
       {
         event: successor.event,
         because: `an election began ${silenceMs} ms after the last heartbeat was sent, ${problem}`,
+        requirement,
       },
     ]
     if (silenceMs > maxDetectionMs)
-      return report(`so detection can take that long, but the limit is ${maxDetectionMs} ms`)
+      return report(
+        `so detection can take that long, but the limit is ${maxDetectionMs} ms`,
+        'fast-detection',
+      )
     if (silenceMs >= minimumMs) return []
     return report(
       `so a ${maxPauseMs} ms pause could replace a leader that had not crashed; expected at ` +
         `least ${minimumMs} ms`,
+      'tolerates-pause',
     )
   })
 }
@@ -271,7 +290,7 @@ function checkDetector(run: Run): Witness[] {
   return [
     ...findFalsePositives(run),
     ...findLateDetections(run, maxDetectionMs),
-    ...(count > maxHeartbeats ? [{ because }] : []),
+    ...(count > maxHeartbeats ? [{ because, requirement: 'heartbeat-rate' }] : []),
     ...findUnsafeTimeouts(run),
   ]
 }
@@ -287,12 +306,18 @@ function checkPurchases(run: Run): Witness[] {
   const limitMs = isLedgerLost ? maxErrorMs : maxPurchaseMs
   return listRequests(run, 'sell').flatMap((call) => {
     const event = call.outcome === 'pending' ? call.event : call.endEvent
-    const report = (problem: string) => [{ event, because: `a purchase ${problem}` }]
+    const report = (problem: string, requirement?: string) => [
+      { event, because: `a purchase ${problem}`, requirement },
+    ]
     const count = attempts.filter(({ request }) => request === call.request).length
     const tookMs = Math.ceil((call.endMs ?? run.endMs) - call.sentMs)
     if (count > maxAttempts)
-      return report(`made ${count} attempts, but the limit is ${maxAttempts}`)
-    if (tookMs > limitMs) return report(`waited ${tookMs} ms, but the limit is ${limitMs} ms`)
+      return report(`made ${count} attempts, but the limit is ${maxAttempts}`, 'bounded-attempts')
+    if (tookMs > limitMs)
+      return report(
+        `waited ${tookMs} ms, but the limit is ${limitMs} ms`,
+        isLedgerLost ? 'fails-fast' : undefined,
+      )
     if (call.outcome === 'ok' || isLedgerLost) return []
     return report(`ended as "${call.outcome}", but expected a seat`)
   })
@@ -300,14 +325,18 @@ function checkPurchases(run: Run): Witness[] {
 
 /** Finds the false positives, and reports how recent the candidate's last heartbeat was. */
 const findNeedlessElections = (run: Run): Witness[] =>
-  findFalsePositives(run).map(({ event, because }) => {
+  findFalsePositives(run).map((witness) => {
+    const { event, because } = witness
     const { from, sentMs } = listElections(run).find(({ endEvent }) => endEvent === event)!
     const lastMs = run
       .calls('node', 'heartbeat')
       .findLast(({ to, startedMs = Infinity }) => to === from && startedMs <= sentMs)?.startedMs
-    if (lastMs === undefined) return { event, because }
+    if (lastMs === undefined) return witness
     const ageMs = Math.round(sentMs - lastMs)
-    return { event, because: `${because}. Its timer expired only ${ageMs} ms after a heartbeat` }
+    return {
+      ...witness,
+      because: `${because}. Its timer expired only ${ageMs} ms after a heartbeat`,
+    }
   })
 
 function checkCapacity(run: Run): Witness | undefined {
@@ -322,6 +351,7 @@ function checkCapacity(run: Run): Witness | undefined {
     return {
       event: listRequests(run, 'price').at(-1)?.event,
       because,
+      requirement: 'survives-zone-outage',
       ...evidence.latency('Latency of price requests', listRequests(run, 'price'), {
         statistic: 0.95,
         atMost: 150,
@@ -331,7 +361,10 @@ function checkCapacity(run: Run): Witness | undefined {
   // The limit allows every zone to have the same number of nodes.
   const limit = zones.length * Math.ceil(needed / (zones.length - 1))
   if (count <= limit) return undefined
-  return { because: `${count} nodes run for a load that needs ${needed}, but ${limit} are enough` }
+  return {
+    because: `${count} nodes run for a load that needs ${needed}, but ${limit} are enough`,
+    requirement: 'no-excess-nodes',
+  }
 }
 
 const withoutZones = { 'zone-outage': 'The task does not concern the capacity for prices.' }
@@ -344,10 +377,10 @@ export default [
     title: 'Run enough nodes to lose a zone',
     task: '`countNodes` plans one spare node, but a zone outage can stop several. Return a number that survives the loss of any one zone.',
     checklist: [
-      { text: 'The remaining nodes carry the load.', told: ['The outage left'] },
+      { id: 'survives-zone-outage', text: 'The remaining nodes carry the load.' },
       {
+        id: 'no-excess-nodes',
         text: 'At any load, the largest zone has no more nodes than necessary.',
-        told: ['are enough'],
       },
     ],
     constraints: ['P95 price latency is at most 150 ms.'],
@@ -404,13 +437,13 @@ export default [
         checks: ['fenced-writes', 'no-seat-sold-twice', 'nothing-written-under-term'],
       },
       {
+        id: 'current-term-writes',
         text: 'A write from the current term returns `{ ok: true, seat }` with the stored seat. A buyer who already has a ticket keeps it.',
         checks: ['fenced-writes', 'stored-seat'],
-        told: ['had not ended', 'stored seat is', 'threw', 'the ledger stores', 'tickets, but'],
       },
       {
+        id: 'locks-leadership',
         text: 'A write locks the `leadership` row against updates until it commits, because transactions can overlap.',
-        told: ['did not lock'],
       },
     ],
     constraints: [
@@ -470,23 +503,23 @@ export default [
         checks: ['completed-purchases', 'stored-seat'],
       },
       {
+        id: 'one-ticket-per-buyer',
         text: '`tickets` has at most one row per buyer, even if two writes arrive together. Enforce this with a unique constraint or an exclusive database lock, because transactions overlap on a PostgreSQL server.',
         checks: ['completed-purchases', 'stored-seat'],
-        told: ['tickets, but', 'both insert'],
       },
       {
+        id: 'fails-fast',
         text: 'If the ledger stays down or unresponsive, a purchase fails with an error within 3 s.',
-        told: [`limit is ${maxErrorMs} ms`],
       },
       {
+        id: 'bounded-attempts',
         text: `The gateway makes at most ${maxAttempts} attempts per purchase.`,
-        told: ['attempts, but'],
       },
     ],
     constraints: [
       {
+        id: 'fencing-unchanged',
         text: 'Keep the fencing with its row lock, and the input validation.',
-        told: ['did not lock', 'validation error'],
       },
       'Keep the columns of `tickets` and the price requests.',
     ],
@@ -560,16 +593,16 @@ export default [
     task: 'A standby needs up to 400 ms to detect that the leader has crashed. Change `lib/failure-detector.ts` so that it needs less time but still tolerates short pauses. You can replace the parameters with your own values.',
     checklist: [
       {
+        id: 'fast-detection',
         text: `A standby starts an election within ${maxDetectionMs} ms of each crash of a leader.`,
-        told: [`limit is ${maxDetectionMs} ms`],
       },
       {
+        id: 'tolerates-pause',
         text: `A leader that pauses for up to ${maxPauseMs} ms is not replaced, whenever the pause begins.`,
-        told: ['had not crashed'],
       },
       {
+        id: 'heartbeat-rate',
         text: `The leader sends at most ${maxHeartbeats} heartbeats per second to each recipient.`,
-        told: ['heartbeats per second'],
       },
     ],
     constraints: [`Messages take 1 to ${maxLatencyMs} ms.`],

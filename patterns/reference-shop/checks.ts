@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Line {
   productId: string
   quantity: number
@@ -202,6 +204,7 @@ const findRefusedPurchases = (run: Run): Witness[] =>
     .map(({ lastEvent, payload }) => ({
       event: lastEvent,
       because: `the checkout of ${payload.customerId} returned no order; expected one`,
+      subject: payload.customerId,
     }))
 
 const maxPageMs = 40

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 const stores = ['store#1', 'store#2', 'store#3']
 const isOk = ({ outcome }: CallView) => outcome === 'ok'
 const isLeaderless = (run: Run) => run.calls('store', 'get').length > 0
@@ -79,6 +81,7 @@ function findStaleReads(
     return {
       event: Math.max(read.endEvent, read.parent?.endEvent ?? 0),
       because,
+      subject: read.payload.id,
       related: [missed.event],
     }
   })
@@ -117,6 +120,7 @@ export const findLostWrites = (run: Run): Witness[] =>
     because:
       `The confirmed write of "${write.payload.address}" to ${write.payload.id} is on ` +
       `${replicas} of the 3 stores at the end. It must be on at least 2.`,
+    subject: [write.payload.address, write.payload.id],
     missing:
       replicas === 0 && hasLeader(run)
         ? { service: 'store#2', table: 'log', column: 'address', value: write.payload.address }
@@ -138,7 +142,12 @@ export function findFailedRequests(run: Run, fromMs = 0): Witness | undefined {
       ? ''
       : ` ${declined!.to} had applied position ${applied} and declined a read of position ${declined!.payload.position ?? 0}.`
   const because = `${failed.length} of ${requests.length} requests failed, but none may fail. The first was \`${method}\`, with the error “${error ?? outcome}”.${positions}`
-  return { event, because }
+  return {
+    event,
+    because,
+    requirement: ['no-failures', 'writes-available', 'store-outage-tolerated', 'reads-available'],
+    highlights: [`position ${applied}`, method],
+  }
 }
 
 /** Finds the reads that return an address that was never written or that was rolled back. */
@@ -153,11 +162,11 @@ function findInvalidReads(run: Run): Witness[] {
     if (result?.id !== id || !isWritten) {
       const actual = JSON.stringify(result ?? null)
       const because = `A read of ${id} returned ${actual} instead of a stored { id, address }.`
-      return { event, because }
+      return { event, because, subject: id }
     }
     if (countLogs === undefined || countLogs(address) >= 2) return []
     const because = `A read of ${id} returned "${address}", which never reached a second store.`
-    return { event, because }
+    return { event, because, subject: id, highlights: [address] }
   })
 }
 
@@ -174,6 +183,7 @@ function findDivergentStores(run: Run): Witness[] {
       .filter(({ id, address }) => actual.get(id) !== address)
       .map(({ id, address }) => ({
         because: `${id} has "${actual.get(id)}" on ${store}, but "${address}" on ${first}.`,
+        subject: id,
       }))
   })
 }

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const toleranceMs = 0.01
 export const listPages = (run: Run) => run.requests().filter(({ method }) => method === 'get')
 export const listServed = (run: Run) => listPages(run).filter(({ outcome }) => outcome === 'ok')

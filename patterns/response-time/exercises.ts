@@ -47,7 +47,7 @@ const unresponsiveServer: Trial = {
 function findMissingTimeout(run: Run): Witness | undefined {
   const late = listPages(run).find(({ latencyMs = 0 }) => latencyMs > timeoutMs + maxP95Ms)
   const because = `A request took ${formatMs(late?.latencyMs)}. Expected a response or an error within the 10-second timeout.`
-  return late && { event: late.event, because }
+  return late && { event: late.event, because, requirement: 'requests-finish' }
 }
 
 /** Returns how long each request occupied the server's core, without the wait for the core. */
@@ -75,17 +75,19 @@ function findWrongPart(run: Run): Witness | undefined {
     const heldMs = (calls.get(request)?.[0]?.sentMs ?? sentMs) - sentMs
     if (heldMs > toleranceMs) {
       const because = `The gateway held a request for ${formatMs(heldMs)}. Expected it to call the server immediately.`
-      return { event, because }
+      return { event, because, requirement: 'forwards-immediately' }
     }
     const report = (name: string, expectedMs: number) => ({
       event,
       because: `${name} was ${formatMs(result?.[name])}. Expected ${formatMs(expectedMs)}.`,
+      requirement: 'correct-durations',
+      highlights: [name],
     })
     const sumMs = result?.networkMs + result?.queueMs + result?.processingMs
     if (!isNear(sumMs, latencyMs)) {
       const parts = ['networkMs', 'queueMs', 'processingMs']
       const because = `${parts.map((name) => `${name} was ${formatMs(result?.[name])}`).join(', ')}. Expected a sum of ${formatMs(latencyMs)}.`
-      return { event, because }
+      return { event, because, requirement: 'correct-durations' }
     }
     // A paused process cannot tell when a request reached it.
     if (isPaused) continue
@@ -116,7 +118,7 @@ function findOverlappingPage(run: Run): Witness | undefined {
     if (kind === 'work' && isBusy) {
       const because =
         'The server started a page before the previous page had finished. Expected one call to `renderPage` at a time.'
-      return { event, because }
+      return { event, because, requirement: 'serial-rendering' }
     }
     isBusy = kind === 'work'
   }
@@ -133,7 +135,7 @@ function findOvertakenPage(run: Run): Witness | undefined {
   const index = [...requests].findIndex((request, position) => request !== order[position])
   if (index < 0) return undefined
   const because = `The server rendered request ${[...requests][index]} before request ${order[index]}. Expected the order of arrival.`
-  return { event: rendered[index]?.event, because }
+  return { event: rendered[index]?.event, because, requirement: 'serial-rendering' }
 }
 
 /** The simulation has one clock, so this finds answers that would need synchronized clocks. */
@@ -154,7 +156,7 @@ function findClockInMessage(run: Run): Witness | undefined {
       .some((ms) => ms > sentMs - 1 && ms < endMs + 1)
   if (calls.length === 0 || !calls.every(hasTime)) return undefined
   const because = 'The gateway and the server exchange timestamps. Expected only durations.'
-  return { event: calls[0]!.event, because }
+  return { event: calls[0]!.event, because, requirement: 'no-timestamps' }
 }
 
 /** Compares each response with the server's, in exercises whose server is not editable. */
@@ -231,7 +233,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
     if (serverCalls.has(request)) {
       const because =
         'A request failed after it was sent to the server. Expected no call for a rejected request.'
-      return { event, because }
+      return { event, because, requirement: 'fast-rejection' }
     }
     if (!(latencyMs! <= maxP95Ms + toleranceMs)) {
       const observed =
@@ -239,6 +241,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
       return {
         event,
         because: `A request ${observed}. Expected a rejection within ${maxP95Ms} ms.`,
+        requirement: 'fast-rejection',
       }
     }
   }
@@ -254,6 +257,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
         atMost: allowed,
       }),
       because: `${percent}% of the valid requests failed while the server was running. Expected at most ${allowed}%${condition}.`,
+      requirement: 'few-failures',
     }
   }
   const p95 = measureP95Ms(run)
@@ -261,6 +265,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
   return p95 > maxP95Ms
     ? {
         because,
+        requirement: 'p95-latency',
         ...evidence.latency(
           'Response time of successful requests',
           listServed(run).filter(({ from }) => from === 'clients'),
@@ -294,6 +299,7 @@ function findWrongPercentile(run: Run): Witness | undefined {
         return {
           event: report.event,
           because: `The empty report's ${name} is ${value}. Expected null.`,
+          requirement: 'empty-histogram',
         }
       }
       const exactMs = run.percentile(samples, share)
@@ -317,8 +323,8 @@ const correctResults = {
   ],
 }
 const keepsTimeout = {
+  id: 'requests-finish',
   text: 'Every request finishes with a response or an error within the 10-second timeout.',
-  told: ['10-second timeout'],
 }
 
 export default [
@@ -369,7 +375,7 @@ export default [
       },
     ],
     constraints: [
-      { text: 'The result is `null` if the histogram is empty.', told: ['Expected null'] },
+      { id: 'empty-histogram', text: 'The result is `null` if the histogram is empty.' },
       'The report asks for percentiles from 50 to 100, including 99.9.',
     ],
     hint: 'First work out how many samples the percentile must cover. A `Map` lists its keys in the order of their insertion, which is not the order of the response times.',
@@ -464,20 +470,20 @@ export default [
     task: 'The gateway returns `waitingMs`, which combines two delays. Add `networkMs` and `queueMs` to each response, accurate to 0.01 ms.',
     checklist: [
       {
+        id: 'correct-durations',
         text: '`networkMs` is the time that the call and its response spent on the network, which can differ for each message. `queueMs` is the time that the request waited for other pages.',
-        told: ['networkMs was', 'processingMs was'],
       },
       {
+        id: 'no-timestamps',
         text: 'The services exchange only durations, never timestamps, because the clocks of different machines disagree.',
-        told: ['exchange timestamps'],
       },
       {
+        id: 'serial-rendering',
         text: 'The server still calls `renderPage` for one page at a time, in order of arrival.',
-        told: ['at a time', 'order of arrival'],
       },
     ],
     constraints: [
-      { text: 'The gateway forwards each request immediately.', told: ['held a request'] },
+      { id: 'forwards-immediately', text: 'The gateway forwards each request immediately.' },
       keepsTimeout,
       correctResults,
       {
@@ -522,16 +528,16 @@ export default [
     task: "At 95 requests per second, the server's queue can grow to dozens of requests. Make the gateway reject some requests, by throwing an error, so that the others are fast.",
     checklist: [
       {
+        id: 'p95-latency',
         text: `The P95 response time of successful requests is at most ${maxP95Ms} ms.`,
-        told: ['The P95 response time'],
       },
       {
+        id: 'few-failures',
         text: `At most ${maxFailedPercent}% of the valid requests fail, and at most 2% at ${lowRate} requests per second. Decide from the load that the gateway observes, and not from the \`rate\` parameter.`,
-        told: ['of the valid requests failed'],
       },
       {
+        id: 'fast-rejection',
         text: `A rejected request fails within ${maxP95Ms} ms, is never sent to the server, and counts as \`failed\` in the report.`,
-        told: ['a rejected request', 'Expected a rejection'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
 } from 'orrery'
 import { catalog } from './lab.ts'
 
+export const explicitSubjects = true
+
 export const formatMs = (ms: number) => `${Math.round(ms)} ms`
 
 /** Timers and `Date.now()` have a resolution of 1 ms, so correct code can be slightly off. */
@@ -111,6 +113,8 @@ export function findWrongResult(run: Run, requests: readonly CallView[]): Witnes
       because:
         `The shop returned ${JSON.stringify(wrong.result ?? null)} for ${wrong.payload.id}. ` +
         'Expected the response from inventory.',
+      requirement: 'definite-outcome',
+      subject: wrong.payload.id,
     }
   )
 }
@@ -254,6 +258,7 @@ export default [
         extra && {
           event: extra.call.event,
           because: `The shop sent attempt ${extra.number + 1} of ${extra.call.payload?.id}. Expected at most ${run.knobs.attempts}.`,
+          subject: extra.call.payload?.id,
         }
       )
     },
@@ -270,6 +275,7 @@ export default [
         retry && {
           event: retry.call.event,
           because: `The shop retried ${retry.call.payload?.id} after the outcome \`${retry.previous.outcome}\`. Expected no retry after a response from inventory.`,
+          subject: retry.call.payload?.id,
         }
       )
     },

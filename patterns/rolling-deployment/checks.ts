@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const replicas = 5
 const userCount = 100
 
@@ -89,7 +91,13 @@ export const listStaleReads = (run: Run): Witness[] =>
     if (valid.includes(call.result?.name)) return []
     const kind = call.payload.user > userCount ? 'name' : 'stale name'
     const because = `${call.to} (${getVersion(run, call)}) returned the ${kind} \`${call.result?.name}\` for user ${call.payload.user}. Expected \`${valid.map(String).join('` or `')}\`.`
-    return [{ event: call.endEvent, because }]
+    return [
+      {
+        event: call.endEvent,
+        because,
+        subject: [`user ${call.payload.user}`, call.result?.name, ...valid, call.to],
+      },
+    ]
   })
 
 /** Compares a column of the final table with the renames that the clients sent. */
@@ -105,6 +113,8 @@ export function findWrongRow(
     if (!applies(user) || valid.includes(stored)) continue
     return {
       because: `The column \`${column}\` of user ${user} holds \`${stored ?? 'no value'}\`. Expected \`${valid.join('` or `')}\`.`,
+      subject: [`user ${user}`, ...valid, stored],
+      highlights: [column],
     }
   }
   return undefined
@@ -115,6 +125,7 @@ function findOtherVersion(run: Run, expected: string | undefined): Witness | und
   if (versions.length === replicas && versions.every((item) => item === expected)) return undefined
   return {
     because: `At the end, the instances run ${versions.join(', ')}. Expected five instances of ${expected}.`,
+    requirement: expected === 'v1' ? 'rolls-back' : undefined,
   }
 }
 
@@ -127,6 +138,8 @@ export default [
         .map((call) => ({
           event: call.endEvent,
           because: `${call.to} (${getVersion(run, call)}) failed a request: ${call.error}. Expected a schema that supports every running version.`,
+          highlights: [/column "(\w+)"/.exec(call.error ?? '')?.[1]],
+          subject: call.to,
         })),
     { id: 'compatible-schema', role: 'invariant' },
   ),

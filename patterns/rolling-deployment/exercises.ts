@@ -46,6 +46,7 @@ function findConfirmationDuringOutage(run: Run): Witness | undefined {
     confirmed && {
       event: confirmed.endEvent,
       because: `${confirmed.to} confirmed a rename while the database was down. Expected no confirmation before the name is stored.`,
+      requirement: 'confirms-after-storing',
     }
   )
 }
@@ -60,6 +61,7 @@ function findUnmonitoredHandler(run: Run): Witness | undefined {
     call && {
       event: call.endEvent,
       because: `A \`${call.method}\` request to ${getLastRelease(run)} bypassed the simulated defect. Expected \`monitored\` to wrap the handler.`,
+      requirement: 'handlers-monitored',
     }
   )
 }
@@ -95,6 +97,7 @@ function findCapacityViolation(run: Run, minimum: number, maximum: number): Witn
         ),
         value: serving,
         because: `${serving} instances are in service. Expected at least ${minimum}.`,
+        requirement: 'capacity-bounds',
       }
     }
     if (fleet.size > maximum) {
@@ -105,6 +108,7 @@ function findCapacityViolation(run: Run, minimum: number, maximum: number): Witn
         }),
         value: fleet.size,
         because: `${fleet.size} instances exist. Expected at most ${maximum}.`,
+        requirement: ['capacity-bounds', 'surge-limit'],
       }
     }
     before = serving
@@ -122,6 +126,8 @@ function findIgnoredFailedRequest(run: Run): Witness | undefined {
   return {
     event: call.endEvent,
     because: `The deployer kept v2 in service after ${call.to} failed a request. Expected a rollback to v1.`,
+    requirement: 'rolls-back',
+    subject: call.to,
   }
 }
 
@@ -133,6 +139,7 @@ function findIgnoredFailedStart(run: Run): Witness | undefined {
   return {
     event: extraLaunch.event,
     because: 'The deployer kept v2 in service after a failed start. Expected a rollback to v1.',
+    requirement: 'rolls-back',
   }
 }
 
@@ -197,16 +204,16 @@ const deployerConstraints = [
 ]
 
 const completeRollback = {
+  id: 'rolls-back',
   text: 'If any instance of v2 fails a request or exits at startup, exactly five instances run v1 at the end.',
-  told: ['kept v2 in service', 'Expected five instances of v1'],
 }
 
 const handlerConstraints = [
   {
+    id: 'confirms-after-storing',
     text: 'A rename is confirmed only after the name is stored.',
-    told: ['while the database was down'],
   },
-  { text: 'The handlers keep their `monitored` wrappers.', told: ['wrap the handler'] },
+  { id: 'handlers-monitored', text: 'The handlers keep their `monitored` wrappers.' },
   {
     text: 'The responses stay the same, including those for unknown users.',
     checks: ['rename-response'],
@@ -379,8 +386,8 @@ export default [
         checks: ['fast-rollout', 'zero-downtime', 'rollout-completes'],
       },
       {
+        id: 'capacity-bounds',
         text: 'At least three instances are always in service, and at most five exist, including those that are starting or draining.',
-        told: ['are in service', 'instances exist'],
       },
       {
         text: 'If v2 fails every request from the start or always exits at startup, only one instance of it is ever started, and no request to v1 fails.',
@@ -434,8 +441,8 @@ export default [
         text: 'The deployer never takes a running instance out of service if fewer than five would remain. Any replacement that runs v2 can fail to start.',
       },
       {
+        id: 'surge-limit',
         text: 'At most 5 + `batch` instances exist, including those that are starting or draining. Grading varies `batch`.',
-        told: ['instances exist'],
       },
       { ...completeRollback, checks: ['surge-capacity', 'complete-rollback', 'one-version'] },
       {

@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 const rpcScenarios = ['release', 'new-field']
 const restScenarios = ['resources', 'replay', 'lost-responses', 'old-client']
 
@@ -41,13 +43,21 @@ export function findWrongTransfers(run: Run): Witness[] {
     if (row === undefined) {
       if (request.outcome !== 'ok') return []
       const because = `The confirmed payment ${id} has no transfer; expected ${expected}.`
-      return { event: request.endEvent, because }
+      return {
+        event: request.endEvent,
+        because,
+        requirement: 'old-bank-works',
+        subject: [id, `account ${payer}`],
+      }
     }
     const observed = `${row.cents} cents from account ${row.payer} to account ${row.payee}`
     if (observed === expected) return []
     return {
       event: statements.find((it) => it.request === request.request)?.event ?? lastEvent(request),
       because: `The bank moved ${observed}; expected ${expected}.`,
+      requirement: 'old-bank-works',
+      subject: [`account ${payer}`, `account ${row.payer}`],
+      highlights: [cents],
     }
   })
 }
@@ -57,13 +67,21 @@ function findWrongBalances(run: Run): Witness[] {
   const transfers = [...readTransfers(run).values()]
   const unknown = transfers.find(({ id }) => !requested.has(id))
   if (unknown)
-    return [{ because: `The bank booked ${unknown.id}; expected only the IDs that clients sent.` }]
+    return [
+      {
+        because: `The bank booked ${unknown.id}; expected only the IDs that clients sent.`,
+        subject: unknown.id,
+      },
+    ]
   return run.table('bank', 'accounts').flatMap(({ id, balance }) => {
     const sum = (side: 'payer' | 'payee') =>
       transfers.reduce((total, row) => total + (row[side] === id ? Number(row.cents) : 0), 0)
     const expected = sum('payee') - sum('payer')
     if (Number(balance) === expected) return []
-    return { because: `Account ${id} has a balance of ${balance} cents; expected ${expected}.` }
+    return {
+      because: `Account ${id} has a balance of ${balance} cents; expected ${expected}.`,
+      subject: id,
+    }
   })
 }
 
@@ -206,6 +224,7 @@ export function findWrongResponses(run: Run): Witness[] {
     const report = (observed: unknown, expected: unknown) => ({
       event: call.endEvent,
       because: `${label} returned ${observed}; expected ${expected}.`,
+      subject: request.path,
     })
     const statuses = listCorrectStatuses(run, requests, request)
     if (!statuses.includes(status)) return report(status, statuses.join(' or '))
@@ -226,6 +245,7 @@ function findWrongRows(run: Run): Witness[] {
     const report = (expected: string) =>
       problems.push({
         because: `Customer ${id} is ${row ? canonical(row) : 'missing'}; expected ${expected}.`,
+        subject: `customer ${id}`,
       })
     const deletions = listWrites(requests, 'DELETE', id)
     const updates = listWrites(requests, 'PUT', id).filter((it) => !isRejected(it))
@@ -282,7 +302,7 @@ export function findExpiredReads(run: Run): Witness[] {
       : 'data that the bank had not sent'
     const limitMs = latest ? getMaxAgeMs(latest) : run.knobs.maxAgeSeconds * 1_000
     const because = `${label} returned ${observed}; expected an age of at most ${limitMs} ms.`
-    return { event: call.endEvent, because }
+    return { event: call.endEvent, because, requirement: 'max-age', subject: path }
   })
 }
 
@@ -309,7 +329,12 @@ function findWrongHeaders(run: Run): Witness[] {
       .filter((it) => canonical(it.http!.response?.json) === canonical(response?.json))
       .map(findProblem)
     if (problems.length === 0 || problems.includes(undefined)) return []
-    return { event: call.endEvent, because: `The headers of ${label} have ${problems.at(-1)}.` }
+    return {
+      event: call.endEvent,
+      because: `The headers of ${label} have ${problems.at(-1)}.`,
+      requirement: 'forwards-response',
+      subject: path,
+    }
   })
 }
 
@@ -344,24 +369,34 @@ export function findWrongRetries(run: Run): Witness[] {
   const hasResponse = ({ http, latencyMs = 0 }: CallView) =>
     http?.status !== undefined && latencyMs <= retryLimits.timeoutMs
   return listHttpRequests(run).flatMap(
-    ({ call, method, label, status, response, sentMs, endMs }) => {
+    ({ call, method, path, label, status, response, sentMs, endMs }) => {
       const attempts = calls.filter(({ request }) => request === call.request)
-      const report = (observed: string, expected: string) => ({
+      const report = (observed: string, expected: string, requirement?: string) => ({
         event: lastEvent(call),
         because: `${label} ${observed}; expected ${expected}.`,
+        requirement,
+        subject: path,
       })
       const [earlier, last] = [attempts.slice(0, -1), attempts.at(-1)]
       const isIdempotent = ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE'].includes(method)
       const count = `was sent ${attempts.length === 1 ? 'once' : `${attempts.length} times`}`
       if (!isIdempotent && earlier.some(({ outcome }) => outcome !== 'refused'))
-        return report(count, 'no retry of a non-idempotent request that may have been processed')
+        return report(
+          count,
+          'no retry of a non-idempotent request that may have been processed',
+          'no-unsafe-retry',
+        )
       if (earlier.some(hasResponse))
-        return report('was retried after the bank had responded', 'that response')
+        return report(
+          'was retried after the bank had responded',
+          'that response',
+          'forwards-response',
+        )
       if (attempts.length > retryLimits.attempts)
-        return report(count, `at most ${retryLimits.attempts} attempts`)
+        return report(count, `at most ${retryLimits.attempts} attempts`, 'retries-idempotent')
       if (status === undefined || endMs - sentMs > retryLimits.totalMs) {
         const observed = status ? `took ${Math.round(endMs - sentMs)} ms` : 'received no response'
-        return report(observed, `a response within ${retryLimits.totalMs} ms`)
+        return report(observed, `a response within ${retryLimits.totalMs} ms`, 'timely-response')
       }
       if (last === undefined)
         return report(`returned ${status} without calling the bank`, 'a cache miss')
@@ -373,24 +408,43 @@ export function findWrongRetries(run: Run): Witness[] {
           attempt.endMs === untilMs && !['timeout', 'aborted'].includes(attempt.outcome)
         const isTooLong = waitedMs > retryLimits.timeoutMs + 1 && attempt.endMs === untilMs
         if (isTooLong || (!hasEnded && waitedMs < retryLimits.timeoutMs))
-          return report(`waited ${waitedMs} ms for an attempt`, 'a timeout of 100 ms')
+          return report(
+            `waited ${waitedMs} ms for an attempt`,
+            'a timeout of 100 ms',
+            'attempt-timeout',
+          )
       }
       if (hasResponse(last)) {
         const sent = last.http!
-        if (status !== sent.status) return report(`returned ${status}`, `the bank's ${sent.status}`)
+        if (status !== sent.status)
+          return report(`returned ${status}`, `the bank's ${sent.status}`, 'forwards-response')
         if (canonical(response?.json) !== canonical(sent.response?.json))
-          return report(`returned ${canonical(response?.json)}`, "the bank's body")
+          return report(
+            `returned ${canonical(response?.json)}`,
+            "the bank's body",
+            'forwards-response',
+          )
         const header = Object.entries(sent.response?.headers ?? {}).find(
           ([name, value]) => name !== 'content-length' && response?.headers[name] !== value,
         )
-        return header ? report(`changed the ${header[0]} header`, "the bank's value") : []
+        return header
+          ? report(`changed the ${header[0]} header`, "the bank's value", 'forwards-response')
+          : []
       }
       const hasFailed = ['refused', 'lost'].includes(last.outcome) && last.endMs! <= endMs
       const expected = hasFailed ? 502 : 504
       if (status !== expected)
-        return report(`returned ${status} without a response from the bank`, String(expected))
+        return report(
+          `returned ${status} without a response from the bank`,
+          String(expected),
+          'gateway-status',
+        )
       if (isIdempotent && attempts.length < retryLimits.attempts)
-        return report(`${count} and returned ${status}`, `${retryLimits.attempts} attempts`)
+        return report(
+          `${count} and returned ${status}`,
+          `${retryLimits.attempts} attempts`,
+          'retries-idempotent',
+        )
       return []
     },
   )
@@ -468,6 +522,7 @@ export default [
       listRepeatedPosts(run).map(({ call, count }) => ({
         event: lastEvent(call),
         because: `One POST created ${count} customers; expected at most 1.`,
+        requirement: 'no-unsafe-retry',
       })),
     { id: 'one-customer-per-post', role: 'invariant', scenarios: ['resources', 'lost-responses'] },
   ),

@@ -27,6 +27,7 @@ function findWrongNotes(run: Run): Witness[] {
     return {
       event: Math.max(request.event, request.endEvent),
       because: `A payment from the ${request.from} has the note ${format(row.note)}; expected ${format(expected)}.`,
+      requirement: request.from === 'terminals' ? 'terminals-work' : 'note-stored',
     }
   })
 }
@@ -61,7 +62,7 @@ function findExcessReads(run: Run): Witness[] {
   const excess = listBankReads(run)[maxBankReads]
   if (!excess || run.knobs.maxAgeSeconds === 0 || listOutages(run).length > 0) return []
   const because = `${countBankReads(run)} GET requests reached the bank; expected at most ${maxBankReads}.`
-  return [{ event: excess.event, because }]
+  return [{ event: excess.event, because, requirement: 'few-bank-reads' }]
 }
 
 const skipScenarios = (ids: string[], reason: string) =>
@@ -86,14 +87,18 @@ function findUnsafePayments(run: Run): Witness[] {
     const booked = transfers.filter((row) => row.payer === payer && Number(row.cents) === cents)
     if (booked.length > 1) {
       const ids = booked.map((row) => row.id).join(' and ')
-      return { event, because: `The bank booked one order as ${ids}; expected one transfer.` }
+      return {
+        event,
+        because: `The bank booked one order as ${ids}; expected one transfer.`,
+        subject: booked.map((row) => row.id),
+      }
     }
     if (request.outcome !== 'ok') {
       if (listOutages(run).length > 0) return []
       const because =
         `The checkout of ${id} failed (${request.error ?? request.outcome}), ` +
         `and the bank ${booked.length > 0 ? 'booked' : 'did not book'} it; expected it to succeed.`
-      return { event, because }
+      return { event, because, requirement: 'survives-lost-message', subject: id }
     }
     const isConfirmed = run
       .calls('bank', 'transfer')
@@ -105,7 +110,7 @@ function findUnsafePayments(run: Run): Witness[] {
     const because =
       `The shop confirmed ${id} without a response from the bank; ` +
       'expected it to await a successful transfer.'
-    return { event, because }
+    return { event, because, requirement: 'bank-confirms', subject: id }
   })
 }
 
@@ -118,16 +123,16 @@ export default [
     task: 'When `bank.transfer` times out, the checkout fails, although the customer may have paid. Fix `checkout` in `shop.ts`.',
     checklist: [
       {
+        id: 'survives-lost-message',
         text: 'A checkout survives one lost request or response.',
-        told: ['expected it to succeed'],
       },
       {
         text: 'The bank books each order once, under its ID.',
         checks: ['paid-once', 'meant-booked', 'balances-match'],
       },
       {
+        id: 'bank-confirms',
         text: 'A checkout succeeds only after the bank confirms it.',
-        told: ['without a response'],
       },
     ],
     hint: 'Put the call in `try { … }`, and call again in `catch { … }`. The bank recognizes a repeated transfer by its `id`.',
@@ -181,17 +186,17 @@ export default [
     task: 'An order can have a `note`, but the shop does not send it to the bank. Add it to `TransferRequest` in the shop and in version 2 of the bank, which is deployed during the run.',
     checklist: [
       {
+        id: 'note-stored',
         text: "Version 2 stores the order's note with the transfer, complete and unchanged, even if the bank crashes. If the note is missing or empty, it stores `null`.",
-        told: ['from the customers has the note'],
       },
       {
+        id: 'old-bank-works',
         text: "Version 1 of the bank keeps booking the shop's payments correctly, without their notes.",
         checks: ['notes-stored', 'meant-booked'],
-        told: ['The bank moved', 'has no transfer'],
       },
       {
+        id: 'terminals-work',
         text: 'Payment terminals call the bank directly and cannot be updated. Their IDL has the same four fields and also `string coupon = 5`. Their payments keep working and have a `null` note.',
-        told: ['from the terminals'],
       },
     ],
     constraints: [
@@ -245,28 +250,28 @@ export default [
     task: 'The edge returns an error as soon as one call to the bank gets no response. Add retries for the requests that are safe to repeat.',
     checklist: [
       {
+        id: 'retries-idempotent',
         text: 'If an attempt times out or its connection fails, the edge retries a request whose method HTTP defines as idempotent. It gives up after three attempts in total.',
-        told: ['3 attempts'],
       },
       {
+        id: 'no-unsafe-retry',
         text: 'It does not send any other request again if the bank may have received it.',
         checks: ['safe-retries', 'one-customer-per-post'],
-        told: ['non-idempotent', 'One POST created'],
       },
       {
+        id: 'forwards-response',
         text: 'When the bank responds, the edge returns its status, headers, and body without another attempt, even if the status is an error.',
-        told: ['had responded', "expected the bank's"],
       },
       {
+        id: 'gateway-status',
         text: 'Otherwise, it returns 504 if the last attempt timed out and 502 if its connection failed.',
-        told: ['without a response from the bank'],
       },
     ],
     constraints: [
-      { text: 'Each attempt keeps its own timeout of 100 ms.', told: ['a timeout of 100 ms'] },
+      { id: 'attempt-timeout', text: 'Each attempt keeps its own timeout of 100 ms.' },
       {
+        id: 'timely-response',
         text: 'The edge responds within 500 ms, including an optional backoff.',
-        told: ['a response within'],
       },
       {
         text: 'The caching behavior does not change, including the headers of cached responses.',
@@ -330,13 +335,13 @@ export default [
         checks: ['version-1-served', 'changed-reads'],
       },
       {
+        id: 'max-age',
         text: "No response uses data that is older than the bank's `max-age` allows, which the parameter `maxAgeSeconds` sets.",
         checks: ['version-1-served', 'max-age-respected'],
-        told: ['expected an age'],
       },
       {
+        id: 'few-bank-reads',
         text: `If the bank is healthy and \`max-age\` is at least 1 s, at most ${maxBankReads} of the scenario's 42 reads reach the bank.`,
-        told: ['reached the bank'],
       },
     ],
     constraints: [

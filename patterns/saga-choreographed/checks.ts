@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 /** A purchase and the final state that it left in each service. */
 export interface Purchase {
   id: string
@@ -76,14 +78,15 @@ export function listPurchases(run: Run): Purchase[] {
 /** Returns a witness, at the purchase's last event, for each text that `describe` returns. */
 export function findProblems(
   run: Run,
-  describe: (purchase: Purchase) => string | false,
+  describe: (purchase: Purchase) => Witness | string | false,
 ): Witness[] {
   return listPurchases(run).flatMap((purchase) => {
-    const because = describe(purchase)
-    if (!because) return []
+    const problem = describe(purchase)
+    if (!problem) return []
+    const witness = typeof problem === 'string' ? { because: problem } : problem
     const deliveries = listDeliveries(run).filter(({ payload }) => payload?.id === purchase.id)
     const steps = [purchase.request, ...purchase.events, ...deliveries]
-    return { event: Math.max(...steps.map(({ event }) => event)), because }
+    return { ...witness, event: Math.max(...steps.map(({ event }) => event)), subject: purchase.id }
   })
 }
 

@@ -96,7 +96,10 @@ function findRedundantProviderCalls(run: Run): Witness[] {
       )
     const duplicate = ack && deliveries.find(({ event }) => event > ack.event)
     if (!duplicate || !calls.some(({ event }) => event > duplicate.event)) return false
-    return `the provider was called again for ${id}; expected no call after the acknowledgment`
+    return {
+      because: `the provider was called again for ${id}; expected no call after the acknowledgment`,
+      requirement: 'provider-called-once',
+    }
   })
 }
 
@@ -129,13 +132,21 @@ function findIgnoredTerms(run: Run): Witness[] {
     const authorized = findEvent(run, 'billing.authorized', id)
     const isEarly = authorized && (!accepted || authorized.event < accepted.event)
     if (isEarly || (!accepted && ['authorized', 'captured', 'released'].includes(payment)))
-      return `billing held funds for ${id}; expected it to wait for terms.accepted`
+      return {
+        because: `billing held funds for ${id}; expected it to wait for terms.accepted`,
+        requirement: 'hold-after-terms',
+      }
     if (refused && order !== 'canceled')
-      return `the order ${id} is ${order} after terms.refused; expected it to be canceled`
+      return {
+        because: `the order ${id} is ${order} after terms.refused; expected it to be canceled`,
+        requirement: 'canceled-after-refusal',
+      }
     if (isSecurityDown && !accepted && !refused && !findEvent(run, 'security.rejected', id))
       return (
-        order !== 'pending' &&
-        `the order ${id} is ${order} before security has decided; expected it to be pending`
+        order !== 'pending' && {
+          because: `the order ${id} is ${order} before security has decided; expected it to be pending`,
+          requirement: 'pending-until-decided',
+        }
       )
     return (
       describeIncompletePurchase(purchase) ||
@@ -153,6 +164,7 @@ const findEarlyCancellations = (run: Run): Witness[] =>
     .map(({ event, name }) => ({
       event,
       because: `the order service reacts to ${name}, which successful purchases also publish; expected an event that follows a rejection`,
+      subject: name,
     }))
 
 export default [
@@ -257,8 +269,8 @@ export default [
         text: 'This holds if messages are lost or duplicated, the email service or its database crashes, or the provider is down for 3 s.',
       },
       {
+        id: 'provider-called-once',
         text: 'The provider charges for each request. Once an email is sent and its event is acknowledged, a later duplicate does not call the provider, even after a restart.',
-        told: ['the provider was called again'],
       },
     ],
     constraints: [
@@ -327,13 +339,13 @@ export default [
     task: 'Security now also checks whether each validated customer has accepted the terms of sale. It publishes `terms.accepted` or `terms.refused`, but no service reacts. Make this decision part of the saga.',
     checklist: [
       {
+        id: 'hold-after-terms',
         text: 'Billing holds funds only after `terms.accepted`.',
-        told: ['wait for terms.accepted'],
       },
-      { text: 'The order is canceled after `terms.refused`.', told: ['after terms.refused'] },
+      { id: 'canceled-after-refusal', text: 'The order is canceled after `terms.refused`.' },
       {
+        id: 'pending-until-decided',
         text: 'An order stays pending until security has decided.',
-        told: ['before security has decided'],
       },
       {
         text: 'All other purchases work as before, even if events are duplicated, a service crashes, or a database is down for 2 s.',

@@ -3,10 +3,13 @@ import {
   type CallView,
   compare,
   eventually,
+  forRequirement,
   type Run,
   sometimes,
   type Witness,
 } from 'orrery'
+
+export const explicitSubjects = true
 
 /** A purchase and the final state that it left in each service. */
 export interface Purchase {
@@ -77,11 +80,13 @@ export function listAttempts(run: Run, id: string): CallView[][] {
 /** Returns a witness for each purchase for which `describe` returns a problem. */
 export function findProblems(
   run: Run,
-  describe: (purchase: Purchase) => string | false,
+  describe: (purchase: Purchase) => Witness | string | false,
 ): Witness[] {
   return listPurchases(run).flatMap((purchase) => {
-    const because = describe(purchase)
-    return because ? { event: purchase.event, because } : []
+    const problem = describe(purchase)
+    if (!problem) return []
+    const witness = typeof problem === 'string' ? { because: problem } : problem
+    return { ...witness, event: purchase.event, subject: purchase.id }
   })
 }
 
@@ -90,7 +95,11 @@ export const findIncompletePurchases = (run: Run): Witness[] =>
     const { id, order, payment, hasSeat } = purchase
     if (hasSeat && order === 'confirmed' && payment === 'captured') return false
     if (!hasSeat && ['absent', 'canceled'].includes(order) && !isCharged(purchase)) return false
-    return `${id} has ${hasSeat ? 'a' : 'no'} seat, its order is ${order}, and its payment is ${payment}; expected a completed or fully compensated purchase`
+    return {
+      because: `${id} has ${hasSeat ? 'a' : 'no'} seat, its order is ${order}, and its payment is ${payment}; expected a completed or fully compensated purchase`,
+      requirement: order === 'pending' ? 'no-open-order' : undefined,
+      subject: id,
+    }
   })
 
 const findUnpaidSeats = (run: Run): Witness[] =>
@@ -109,18 +118,21 @@ const findAbandonedHolds = (run: Run): Witness[] =>
   )
 
 export const findIncorrectEmails = (run: Run): Witness[] =>
-  findProblems(run, ({ id, customer, seat, hasSeat }) => {
-    const emails = run.table('provider', 'emails').filter((row) => row.recipient === customer)
-    const expected = listPurchasesOf(run, customer).filter((other) => other.hasSeat).length
-    if (emails.length !== expected)
-      return `${customer} received ${emails.length} emails; expected ${expected}`
-    const text = `Purchase ${id}: seat ${seat} is confirmed.`
-    return (
-      hasSeat &&
-      !emails.some((email) => email.text === text) &&
-      `${customer} received "${emails[0].text}"; expected "${text}"`
-    )
-  })
+  forRequirement(
+    'one-email',
+    findProblems(run, ({ id, customer, seat, hasSeat }) => {
+      const emails = run.table('provider', 'emails').filter((row) => row.recipient === customer)
+      const expected = listPurchasesOf(run, customer).filter((other) => other.hasSeat).length
+      if (emails.length !== expected)
+        return `${customer} received ${emails.length} emails; expected ${expected}`
+      const text = `Purchase ${id}: seat ${seat} is confirmed.`
+      return (
+        hasSeat &&
+        !emails.some((email) => email.text === text) &&
+        `${customer} received "${emails[0].text}"; expected "${text}"`
+      )
+    }),
+  )
 
 function findIncorrectBalances(run: Run): Witness[] {
   return findProblems(run, ({ customer }) => {

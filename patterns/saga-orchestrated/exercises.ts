@@ -49,8 +49,10 @@ const findExcessAuthorizations = (run: Run): Witness[] =>
   findProblems(run, ({ id }) => {
     const attempts = listCommands(run, id, 'authorize').length
     return (
-      attempts > maxAuthorizeAttempts &&
-      `authorize was sent ${attempts} times for ${id}; expected a compensation after ${maxAuthorizeAttempts} attempts`
+      attempts > maxAuthorizeAttempts && {
+        because: `authorize was sent ${attempts} times for ${id}; expected a compensation after ${maxAuthorizeAttempts} attempts`,
+        requirement: 'compensates',
+      }
     )
   })
 
@@ -91,8 +93,10 @@ const findUnreportedRejections = (run: Run): Witness[] =>
     )
     return (
       !isDelayed &&
-      listOrchestratorCrashTimes(run).length === 0 &&
-      `${rejection.method} rejected ${id}, but the client received pending; expected rejected`
+      listOrchestratorCrashTimes(run).length === 0 && {
+        because: `${rejection.method} rejected ${id}, but the client received pending; expected rejected`,
+        requirement: 'reports-rejection',
+      }
     )
   })
 
@@ -127,6 +131,7 @@ function findRedundantProviderCalls(run: Run): Witness[] {
       .map(({ event }) => ({
         event,
         because: `the provider was called again for ${id} after a successful reply; expected 0 further calls`,
+        requirement: 'provider-called-once',
       }))
   })
 }
@@ -153,7 +158,11 @@ function findWithheldOutcomes(run: Run): Witness[] {
     return (
       [request, ...repeats].some(
         ({ result, endMs = 0 }) => result?.status === 'pending' && endMs > knownMs,
-      ) && `${id} received pending although its outcome was known; expected confirmed or rejected`
+      ) && {
+        because: `${id} received pending although its outcome was known; expected confirmed or rejected`,
+        requirement: 'prompt-repeat',
+        subject: id,
+      }
     )
   })
 }
@@ -163,22 +172,34 @@ function describeMistiming(
   run: Run,
   { id, request }: Purchase,
   response: CallView,
-): string | false {
+): Witness | false {
   const { sentMs, endMs = run.endMs, result } = response
   const latencyMs = Math.round(endMs - sentMs)
   if (latencyMs > maxResponseMs)
-    return `${id} received a response after ${latencyMs} ms; expected at most 1,100 ms`
+    return {
+      because: `${id} received a response after ${latencyMs} ms; expected at most 1,100 ms`,
+      requirement: 'pending-after-wait',
+      subject: id,
+    }
   if (response.event === request.event && result?.status === 'pending' && latencyMs < minPendingMs)
-    return `${id} received pending after ${latencyMs} ms; expected a wait of at least ${minPendingMs} ms`
-  for (const [method, name, limitMs] of [
-    ['reserve', 'reservation', maxConfirmationDelayMs],
-    ['cancelOrder', 'compensation', maxRejectionDelayMs],
+    return {
+      because: `${id} received pending after ${latencyMs} ms; expected a wait of at least ${minPendingMs} ms`,
+      requirement: 'pending-after-wait',
+      subject: id,
+    }
+  for (const [method, name, limitMs, requirement] of [
+    ['reserve', 'reservation', maxConfirmationDelayMs, 'prompt-confirmation'],
+    ['cancelOrder', 'compensation', maxRejectionDelayMs, 'prompt-rejection'],
   ] as const) {
     const knownMs = getSuccessMs(run, id, method)
     const delayMs = Math.ceil(endMs - Math.max(knownMs, sentMs))
     const cause = knownMs > sentMs ? name : 'repeated request'
     if (delayMs > limitMs)
-      return `${id} received a response ${delayMs} ms after the ${cause}; expected at most ${limitMs} ms`
+      return {
+        because: `${id} received a response ${delayMs} ms after the ${cause}; expected at most ${limitMs} ms`,
+        requirement: knownMs > sentMs ? requirement : 'prompt-repeat',
+        subject: id,
+      }
   }
   return false
 }
@@ -208,8 +229,10 @@ const findIncorrectReasons = (run: Run): Witness[] =>
         result?.status === 'rejected' && (expected ? result.reason !== expected : !result.reason),
     )
     return (
-      incorrect !== undefined &&
-      `the reason for rejecting ${id} is ${incorrect.result.reason ? `"${incorrect.result.reason}"` : 'missing'}; expected the reason ${expected ? `"${expected}"` : 'that the saga stored'}`
+      incorrect !== undefined && {
+        because: `the reason for rejecting ${id} is ${incorrect.result.reason ? `"${incorrect.result.reason}"` : 'missing'}; expected the reason ${expected ? `"${expected}"` : 'that the saga stored'}`,
+        requirement: 'prompt-rejection',
+      }
     )
   })
 
@@ -228,7 +251,7 @@ function findIncorrectResumeCounts(run: Run): Witness[] {
   if (reported >= resumed && reported <= purchases.length) return []
   const expected = reported < resumed ? `at least ${resumed}` : `at most ${purchases.length}`
   const because = `resumeSagas reported ${reported} sagas; expected ${expected}`
-  return [{ event: responses[0]!.endEvent, because }]
+  return [{ event: responses[0]!.endEvent, because, requirement: 'resume-unchanged' }]
 }
 
 export default [
@@ -240,7 +263,7 @@ export default [
     task: 'When the seat is already sold, the funds stay on hold and the order stays open. Give the steps that need one a compensation.',
     checklist: [
       { text: 'No funds remain on hold.', checks: ['no-abandoned-holds'] },
-      { text: 'No order of a failed purchase stays open.', told: ['its order is pending'] },
+      { id: 'no-open-order', text: 'No order of a failed purchase stays open.' },
     ],
     hint: 'Two of the three steps before `reserve` store something.',
     success: 'The orchestrator now walks back through the list after a rejection.',
@@ -281,12 +304,12 @@ export default [
     ],
     constraints: [
       {
+        id: 'reports-rejection',
         text: 'A purchase that a service rejects receives `rejected`.',
-        told: ['expected rejected'],
       },
       {
+        id: 'compensates',
         text: 'If five attempts at `authorize` fail, the purchase is compensated.',
-        told: ['expected a compensation after'],
       },
     ],
     success: 'Every step that can be rejected now comes before every step that cannot be reversed.',
@@ -424,12 +447,12 @@ export default [
     task: 'This version of `email.ts` calls the provider for every command, so a retry sends a second email. The provider also charges for each request. Make the command idempotent.',
     checklist: [
       {
+        id: 'one-email',
         text: 'Each purchase with a seat produces exactly one email, even if messages are lost, delayed, or duplicated, the provider is down, or the email service or its database crashes.',
-        told: ['emails; expected', 'received "'],
       },
       {
+        id: 'provider-called-once',
         text: 'After a successful reply, a later command for that purchase does not call the provider, even after a restart.',
-        told: ['called again'],
       },
     ],
     constraints: ['The text of the email does not change.'],
@@ -506,30 +529,30 @@ export default [
     task: '`buyTicket` waits for all seven steps, including a slow email provider. Make it respond as soon as the outcome can no longer change.',
     checklist: [
       {
+        id: 'prompt-confirmation',
         text: "It returns `{ status: 'confirmed' }` within 10 ms after the orchestrator learns that the seat is reserved.",
-        told: ['after the reservation'],
       },
       { text: 'It never confirms a purchase that fails.', checks: ['buyer-told-yours-holds'] },
       {
+        id: 'prompt-repeat',
         text: 'A repeated request receives a known outcome just as quickly, even after a restart.',
-        told: ['although its outcome was known', 'after the repeated request'],
       },
     ],
     constraints: [
       {
+        id: 'prompt-rejection',
         text: 'A compensated purchase receives `rejected` and its `reason` within 50 ms after the last compensation.',
-        told: ['after the compensation', 'expected the reason'],
       },
       {
+        id: 'pending-after-wait',
         text: 'Otherwise, the response is `pending` after 900 to 1,100 ms. A repeated request may receive `pending` without waiting.',
-        told: ['expected a wait', 'at most 1,100 ms'],
       },
       { text: 'Every purchase finishes after a crash.', checks: ['every-sale-ends-completed'] },
       {
         text: 'Retries stay bounded and back off.',
         checks: ['retries-are-bounded', 'retries-back-off'],
       },
-      { text: '`resumeSagas` works and responds as before.', told: ['resumeSagas'] },
+      { id: 'resume-unchanged', text: '`resumeSagas` works and responds as before.' },
     ],
     success: 'The customer now waits for four steps instead of seven.',
     question:

@@ -1,6 +1,8 @@
 import { always, type CallView, compare, evidence, type Run, type Witness } from 'orrery'
 import { isValid, spikeIntervalMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 export interface Period {
   fromMs: number
   untilMs: number

@@ -1,4 +1,13 @@
-import { always, type CallView, crash, exercise, type Run, type Trial, type Witness } from 'orrery'
+import {
+  always,
+  type CallView,
+  crash,
+  exercise,
+  forRequirement,
+  type Run,
+  type Trial,
+  type Witness,
+} from 'orrery'
 import {
   findFailures,
   findHighP95,
@@ -35,7 +44,7 @@ const crashAllServers = (atMs: number, restartAfterMs: number) => ({
 
 const routerConstraints = [
   'Under normal traffic, which resumes 3 s after a spike, every valid request succeeds even if one server crashes, and P95 latency without a crash is at most 400 ms.',
-  { text: 'Invalid requests do not reach a server.', told: ['received the invalid request'] },
+  { id: 'validates-requests', text: 'Invalid requests do not reach a server.' },
   {
     text: 'Each successful response is the unchanged response of a server to that request.',
     checks: ['correct-responses'],
@@ -62,21 +71,29 @@ function findWrongPlacement(run: Run): Witness | undefined {
     owners.set(to, owner)
     if (owner === payload.shop || to === '') continue
     const because = `'${to}' received requests for both ${owner} and ${payload.shop}. Expected one shop per server.`
-    return { event, because }
+    return {
+      event,
+      because,
+      requirement: 'one-shop-per-server',
+      subject: [payload.shop, owner, to],
+    }
   }
   // Only a spike is certain to use every server of a shard.
   if (run.scenario !== 'hot-shop') return undefined
   const { shop } = splitRequests(run).hot[0]!.payload
   const size = [...owners.values()].filter((owner) => owner === shop).length
   if (size === run.knobs.replicas) return undefined
-  return { because: `The shard of ${shop} has a size of ${size}. Expected ${run.knobs.replicas}.` }
+  return {
+    because: `The shard of ${shop} has a size of ${size}. Expected ${run.knobs.replicas}.`,
+    subject: shop,
+  }
 }
 
 function findSlowRequest(run: Run, requests: readonly CallView[], limitMs: number) {
   const slow = requests.find((request) => getLatencyMs(run, request) > limitMs)
   if (slow === undefined) return undefined
   const because = `A request waited ${formatMs(getLatencyMs(run, slow))} for a response or an error. Expected at most ${formatMs(limitMs)}.`
-  return { event: getEndEvent(slow), because }
+  return { event: getEndEvent(slow), because, requirement: 'timely-response' }
 }
 
 function findLowThroughput(actual: number, expected: number, label: string): Witness | undefined {
@@ -90,7 +107,7 @@ function findForwardedInvalidRequest(run: Run): Witness | undefined {
   const invalid = listServerCalls(run).find(({ payload }) => !isValid(payload))
   if (invalid === undefined) return undefined
   const because = `'${invalid.to}' received the invalid request ${JSON.stringify(invalid.payload)}. Expected the router to reject it.`
-  return { event: invalid.event, because }
+  return { event: invalid.event, because, requirement: 'validates-requests' }
 }
 
 /** The lab's own checks cover failures and P95 latency in the scenario without a spike. */
@@ -116,13 +133,19 @@ function findUnprotectedShop(run: Run): Witness | undefined {
   const isServerDown = run.events('crash').length > run.events('restart').length
   const spikeViolation = findInSpikes(run, (whole) => {
     const { hot, others, label } = splitRequests(run, whole)
-    const failure = findFailures(keepRecovered(others), label)
+    const failure = forRequirement(
+      'other-shops-succeed',
+      findFailures(keepRecovered(others), label),
+    )
     if (isServerDown) return failure
     const period = { ...whole, fromMs: Math.max(whole.fromMs, recoveredMs) }
     return (
-      findHighP95(run, others, label, period) ??
+      forRequirement('other-shops-latency', findHighP95(run, others, label, period)) ??
       failure ??
-      findLowThroughput(measureThroughput(hot, period), minHotShopThroughput, 'the hot shop')
+      forRequirement(
+        'hot-shop-throughput',
+        findLowThroughput(measureThroughput(hot, period), minHotShopThroughput, 'the hot shop'),
+      )
     )
   })
   return spikeViolation ?? violation
@@ -135,15 +158,20 @@ const listSharedRequests = (run: Run) =>
 
 function findUnprotectedCheckout(run: Run): Witness | undefined {
   const checkouts = listCheckouts(run)
-  const failure = findFailures(checkouts, 'checkout') ?? findSlowRequest(run, run.requests(), 3_000)
+  const failure =
+    forRequirement('checkouts-succeed', findFailures(checkouts, 'checkout')) ??
+    findSlowRequest(run, run.requests(), 3_000)
   const normalViolation = findNormalTrafficViolation(run)
   if (run.scenario === 'quiet-day' || run.events('crash').length > 0)
     return failure ?? normalViolation
   const spikeViolation = findInSpikes(run, (period) => {
     const throughput = measureThroughput(listSharedRequests(run), period)
     return (
-      findHighP95(run, checkouts, 'checkout', period) ??
-      findLowThroughput(throughput, minSharedThroughput, 'browse and search')
+      forRequirement('checkout-latency', findHighP95(run, checkouts, 'checkout', period)) ??
+      forRequirement(
+        'browse-throughput',
+        findLowThroughput(throughput, minSharedThroughput, 'browse and search'),
+      )
     )
   })
   return normalViolation ?? spikeViolation ?? failure
@@ -196,7 +224,7 @@ export default [
     title: 'Give each shop its own shard',
     task: 'Every server serves all three shops, so a spike in one shop delays the others. Change `findShard` so that each shop has its own servers.',
     checklist: [
-      { text: 'No server receives requests for two shops.', told: ['one shop per server'] },
+      { id: 'one-shop-per-server', text: 'No server receives requests for two shops.' },
       {
         text: 'Each shop has exactly `replicas` servers. That parameter varies, and there are always three times as many servers.',
       },
@@ -240,21 +268,21 @@ export default [
     task: 'Six clones share all functions, so a spike in browse or search delays checkout. Change `router.ts` so that it protects checkout and wastes little capacity.',
     checklist: [
       {
+        id: 'checkout-latency',
         text: 'Without a crash, the P95 latency of checkout during each spike is at most 400 ms.',
-        told: ['P95 latency of checkout'],
       },
       {
+        id: 'browse-throughput',
         text: 'Without a crash, browse and search together complete at least 58 requests per second during each spike.',
-        told: ['throughput of browse and search'],
       },
       {
+        id: 'checkouts-succeed',
         text: 'Every checkout request succeeds, even if servers crash one at a time.',
-        told: ['requests for checkout'],
       },
     ],
     constraints: [
       'You may reject excess browse and search requests by throwing an error.',
-      { text: 'Every request ends within 3 s.', told: ['for a response or an error'] },
+      { id: 'timely-response', text: 'Every request ends within 3 s.' },
       ...routerConstraints,
     ],
     success:
@@ -318,20 +346,20 @@ export default [
     task: 'Six clones share all shops, so a spike in any one shop delays the others. Shards would leave most servers idle during the spike. Change `router.ts` so that it protects the other shops and still lets the hot shop use spare capacity.',
     checklist: [
       {
+        id: 'other-shops-succeed',
         text: 'During each spike, all requests for the other shops succeed, even if one server crashes.',
-        told: ['requests for the other shops'],
       },
       {
+        id: 'other-shops-latency',
         text: 'While all servers are running, the P95 latency of those requests is at most 400 ms.',
-        told: ['P95 latency of the other shops'],
       },
       {
+        id: 'hot-shop-throughput',
         text: 'While all servers are running, the hot shop completes at least 50 requests per second.',
-        told: ['throughput of the hot shop'],
       },
       {
+        id: 'timely-response',
         text: 'Every request ends within 700 ms. You may reject the hot shop’s excess requests by throwing an error.',
-        told: ['for a response or an error'],
       },
     ],
     constraints: [

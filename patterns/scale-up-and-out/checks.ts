@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const maxStalenessMs = 2_500
 /** The time at which the customers of the scenario `growing` stop sending orders. */
 export const growingLoadEndMs = 6_000
@@ -132,13 +134,25 @@ function findWrongInvoice(run: Run): Witness | undefined {
     if (original === number) continue
     if (original !== undefined) {
       const expected = `Expected its original number, ${original}.`
-      return { event, because: `A duplicated order received the number ${number}. ${expected}` }
+      return {
+        event,
+        because: `A duplicated order received the number ${number}. ${expected}`,
+        subject: `number ${number}`,
+      }
     }
     if ((ordersByNumber.get(number) ?? payload.orderId) !== payload.orderId)
-      return { event, because: `Two invoices have the number ${number}. Expected only one.` }
+      return {
+        event,
+        because: `Two invoices have the number ${number}. Expected only one.`,
+        subject: `number ${number}`,
+      }
     if (!ranges.some(({ first, end }) => first <= number && number < end)) {
       const expected = 'Expected a number that the number service allocated.'
-      return { event, because: `An invoice has the number ${number}. ${expected}` }
+      return {
+        event,
+        because: `An invoice has the number ${number}. ${expected}`,
+        subject: `number ${number}`,
+      }
     }
     ordersByNumber.set(number, payload.orderId)
     numbersByOrder.set(getKey(request), number)

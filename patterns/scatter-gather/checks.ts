@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Quote {
   vendor: string
   price: number
@@ -26,13 +28,13 @@ export const isInvalid = ({ from }: CallView) => from === 'invalid-clients'
 /** Tests each successful search with its calls to the workers. `test` describes a violation. */
 export function inspectSearches(
   run: Run,
-  test: (search: CallView, calls: CallView[]) => string | undefined,
+  test: (search: CallView, calls: CallView[]) => Witness | undefined,
 ): Witness[] {
   const calls = Map.groupBy(run.calls(getWorkerService(run)), ({ request }) => request)
   return run.requests().flatMap((search) => {
     if (search.outcome !== 'ok' || isInvalid(search)) return []
-    const because = test(search, calls.get(search.request) ?? [])
-    return because ? [{ event: search.endEvent, because }] : []
+    const witness = test(search, calls.get(search.request) ?? [])
+    return witness ? [{ ...witness, event: search.endEvent }] : []
   })
 }
 
@@ -63,13 +65,15 @@ export function describeSequentialCalls(run: Run, search: CallView, calls: CallV
   const last = calls.at(-1)
   const delayMs = Math.round((last ?? search).sentMs - search.sentMs)
   const cause = delayMs > 1 ? ` Its call to ${last!.to} started only after ${delayMs} ms.` : ''
-  return `A search took ${Math.round(search.latencyMs!)} ms. Expected about ${Math.round(slowestMs)} ms, the latency of its slowest call.${cause}`
+  return {
+    because: `A search took ${Math.round(search.latencyMs!)} ms. Expected about ${Math.round(slowestMs)} ms, the latency of its slowest call.${cause}`,
+  }
 }
 
 function describeWrongQuotes(run: Run, search: CallView, calls: CallView[]) {
   const quotes: Quote[] = search.result?.quotes
   if (!Array.isArray(quotes)) {
-    return `The response was ${format(search.result)}. Expected { quotes, missing }.`
+    return { because: `The response was ${format(search.result)}. Expected { quotes, missing }.` }
   }
   const received = calls.filter(
     ({ outcome, payload }) =>
@@ -82,19 +86,25 @@ function describeWrongQuotes(run: Run, search: CallView, calls: CallView[]) {
       !received.some(({ to, result }) => to === quote?.vendor && result.price === quote.price),
   )
   if (invented >= 0) {
-    return `The response contains ${format(quotes[invented])}. Expected only quotes that vendors returned for this search.`
+    return {
+      because: `The response contains ${format(quotes[invented])}. Expected only quotes that vendors returned for this search.`,
+    }
   }
   const vendors = new Set(quotes.map(({ vendor }) => vendor))
   if (vendors.size < quotes.length) {
-    return `The response has ${quotes.length} quotes from ${vendors.size} vendors. Expected at most one quote per vendor.`
+    return {
+      because: `The response has ${quotes.length} quotes from ${vendors.size} vendors. Expected at most one quote per vendor.`,
+    }
   }
   const prices = quotes.map(({ price }) => price)
   if (format(prices) !== format(prices.toSorted((a, b) => a - b))) {
-    return `The prices are ${format(prices)}. Expected ascending order.`
+    return { because: `The prices are ${format(prices)}. Expected ascending order.` }
   }
   const missing = listVendors(run).filter((vendor) => !vendors.has(vendor))
   if (sameNames(search.result.missing, missing)) return undefined
-  return `The missing vendors are listed as ${format(search.result.missing)}. Expected ${format(missing)}.`
+  return {
+    because: `The missing vendors are listed as ${format(search.result.missing)}. Expected ${format(missing)}.`,
+  }
 }
 
 /** Ranks the whole index, except for the missing shards, and compares the requested page. */
@@ -102,7 +112,7 @@ function describeWrongPage(run: Run, search: CallView, calls: CallView[]) {
   const { x, y, offset, limit } = search.payload
   const { hotels, missing } = search.result ?? {}
   if (!Array.isArray(hotels) || !Array.isArray(missing)) {
-    return `The response was ${format(search.result)}. Expected { hotels, missing }.`
+    return { because: `The response was ${format(search.result)}. Expected { hotels, missing }.` }
   }
   const shards = listInstances('shard', run.knobs.shards)
   const expected = Array.from({ length: 120 }, (_, id) => id)
@@ -113,11 +123,17 @@ function describeWrongPage(run: Run, search: CallView, calls: CallView[]) {
   const describe = (page: typeof expected) =>
     format(page.map((hotel) => [hotel?.id, hotel?.distance]))
   if (describe(hotels) !== describe(expected)) {
-    return `The page at offset ${offset} has the IDs and distances ${describe(hotels)}. Expected ${describe(expected)}.`
+    return {
+      because: `The page at offset ${offset} has the IDs and distances ${describe(hotels)}. Expected ${describe(expected)}.`,
+    }
   }
   const received = new Set(calls.flatMap(({ result }) => result ?? []).map(({ id }) => id))
   const invented = expected.find(({ id }) => !received.has(id))
-  return invented && `No shard returned hotel ${invented.id}. Expected only results from shards.`
+  return (
+    invented && {
+      because: `No shard returned hotel ${invented.id}. Expected only results from shards.`,
+    }
+  )
 }
 
 /** Describes a worker that is listed as missing although its response had arrived. */
@@ -127,8 +143,11 @@ export function describeDiscardedResponse(search: CallView, calls: CallView[]) {
       outcome === 'ok' && endMs! < search.endMs! - 0.01 && getMissing(search).includes(to),
   )
   return (
-    discarded &&
-    `${discarded.to} responded in time but is listed as missing. Expected its result in the response.`
+    discarded && {
+      because: `${discarded.to} responded in time but is listed as missing. Expected its result in the response.`,
+      requirement: 'two-attempts',
+      subject: discarded.to,
+    }
   )
 }
 
@@ -140,7 +159,9 @@ function describeOmittedWorker(run: Run, search: CallView, calls: CallView[]) {
     (worker) => !calls.some((call) => call.to === worker && isExcused(call)),
   )
   if (omitted === undefined) return undefined
-  return `${omitted} is listed as missing, but no call to it failed or reached the deadline. Expected to wait for up to ${run.knobs.deadlineMs} ms.`
+  return {
+    because: `${omitted} is listed as missing, but no call to it failed or reached the deadline. Expected to wait for up to ${run.knobs.deadlineMs} ms.`,
+  }
 }
 
 /** A successful poll for a report whose order succeeded before the poll was sent. */

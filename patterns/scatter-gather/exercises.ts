@@ -60,7 +60,10 @@ const crashBoth = (service: string) =>
 function describeRetryProblem(run: Run, search: CallView, calls: CallView[]) {
   const limitMs = run.knobs.deadlineMs + 5
   if (search.latencyMs! > limitMs) {
-    return `A search took ${Math.round(search.latencyMs!)} ms. Expected at most ${limitMs} ms.`
+    return {
+      because: `A search took ${Math.round(search.latencyMs!)} ms. Expected at most ${limitMs} ms.`,
+      requirement: 'prompt-search',
+    }
   }
   const isFailedOrSlow = (call: CallView, atMs: number) =>
     (hasFailed(call) && call.endMs! <= atMs) ||
@@ -69,23 +72,40 @@ function describeRetryProblem(run: Run, search: CallView, calls: CallView[]) {
   for (const vendor of listVendors(run)) {
     const own = calls.filter(({ to }) => to === vendor)
     const [first, second] = own
-    if (own.length > 2) return `A search called ${vendor} ${own.length} times. Expected at most 2.`
+    if (own.length > 2)
+      return {
+        because: `A search called ${vendor} ${own.length} times. Expected at most 2.`,
+        requirement: 'no-needless-retry',
+      }
     if (!first || first.sentMs > search.sentMs + 2) {
-      return `A search did not call ${vendor} at its start. Expected all first calls within 2 ms.`
+      return {
+        because: `A search did not call ${vendor} at its start. Expected all first calls within 2 ms.`,
+        requirement: 'calls-at-start',
+      }
     }
     const hasQuote = first.outcome === 'ok' && first.endMs! < (second?.sentMs ?? 0) - 0.01
     if (second && (hasQuote || !isFailedOrSlow(first, second.sentMs))) {
-      return `A search made an unnecessary second call to ${vendor} after ${Math.round(second.sentMs - first.sentMs)} ms. Expected one only after a failure or 61 ms without a response.`
+      return {
+        because: `A search made an unnecessary second call to ${vendor} after ${Math.round(second.sentMs - first.sentMs)} ms. Expected one only after a failure or 61 ms without a response.`,
+        requirement: 'no-needless-retry',
+      }
     }
     const attempts = own.filter((call) => isFailedOrSlow(call, search.endMs!)).length
     if (getMissing(search).includes(vendor) && attempts < 2) {
-      return `${vendor} is missing after ${attempts} failed or slow calls. Expected two attempts.`
+      return {
+        because: `${vendor} is missing after ${attempts} failed or slow calls. Expected two attempts.`,
+        requirement: 'two-attempts',
+        subject: vendor,
+      }
     }
     const responses = own.filter(({ outcome }) => outcome === 'ok')
     completeMs = Math.max(completeMs, Math.min(...responses.map(({ endMs }) => endMs!)))
   }
   if (search.endMs! > completeMs + 2) {
-    return `A search ended ${Math.round(search.endMs! - completeMs)} ms after it had all quotes. Expected at most 2 ms.`
+    return {
+      because: `A search ended ${Math.round(search.endMs! - completeMs)} ms after it had all quotes. Expected at most 2 ms.`,
+      requirement: 'prompt-search',
+    }
   }
   return describeDiscardedResponse(search, calls)
 }
@@ -96,7 +116,10 @@ function describeGraceProblem(run: Run, search: CallView, calls: CallView[]) {
     calls.filter(({ sentMs }) => sentMs <= search.sentMs + 2).map(({ to }) => to),
   )
   if (calls.length !== vendors || called.size !== vendors) {
-    return `A search made ${calls.length} calls and reached ${called.size} vendors at its start. Expected one call to each of ${vendors} vendors.`
+    return {
+      because: `A search made ${calls.length} calls and reached ${called.size} vendors at its start. Expected one call to each of ${vendors} vendors.`,
+      requirement: 'calls-at-start',
+    }
   }
   // A call that the search itself timed out or aborted does not count as finished.
   const getEndMs = (call: CallView) =>
@@ -110,13 +133,19 @@ function describeGraceProblem(run: Run, search: CallView, calls: CallView[]) {
   )
   const tookMs = search.latencyMs!
   if (Math.abs(tookMs - expectedMs) > 2) {
-    return `A search responded too ${tookMs < expectedMs ? 'early' : 'late'}, after ${Math.round(tookMs)} ms. Expected ${Math.round(expectedMs)} ms.`
+    return {
+      because: `A search responded too ${tookMs < expectedMs ? 'early' : 'late'}, after ${Math.round(tookMs)} ms. Expected ${Math.round(expectedMs)} ms.`,
+      requirement: tookMs < expectedMs ? 'not-too-early' : 'not-too-late',
+    }
   }
   const abandoned = calls.find(
     (call) => getEndMs(call) === Infinity && (call.endMs ?? Infinity) < search.endMs! - 2,
   )
   if (abandoned) {
-    return `A search abandoned its call to ${abandoned.to} after ${Math.round(abandoned.latencyMs!)} ms. Expected it to wait until the response, after ${Math.round(tookMs)} ms.`
+    return {
+      because: `A search abandoned its call to ${abandoned.to} after ${Math.round(abandoned.latencyMs!)} ms. Expected it to wait until the response, after ${Math.round(tookMs)} ms.`,
+      requirement: 'not-too-early',
+    }
   }
   return describeDiscardedResponse(search, calls)
 }
@@ -125,11 +154,18 @@ function describePaginationCost(search: CallView, calls: CallView[]) {
   const allowed = search.payload.offset + search.payload.limit
   for (const [shard, own] of Map.groupBy(calls, ({ to }) => to)) {
     const count = own.reduce((sum, { result }) => sum + (result?.length ?? 0), 0)
-    if (count > allowed) return `${shard} returned ${count} hotels. Expected at most ${allowed}.`
+    if (count > allowed)
+      return {
+        because: `${shard} returned ${count} hotels. Expected at most ${allowed}.`,
+        requirement: 'bounded-fetch',
+      }
   }
   const lastEndMs = Math.max(search.sentMs, ...calls.map(({ endMs }) => endMs ?? Infinity))
   if (search.endMs! <= lastEndMs + 2) return undefined
-  return `The coordinator responded ${Math.round(search.endMs! - lastEndMs)} ms after its last call ended. Expected at most 2 ms.`
+  return {
+    because: `The coordinator responded ${Math.round(search.endMs! - lastEndMs)} ms after its last call ended. Expected at most 2 ms.`,
+    requirement: 'responds-after-last-call',
+  }
 }
 
 function findAcceptedInvalidRequests(run: Run): Witness[] {
@@ -139,6 +175,7 @@ function findAcceptedInvalidRequests(run: Run): Witness[] {
     .map(({ endEvent, method, payload }) => ({
       event: endEvent,
       because: `The invalid request ${method}(${format(payload)}) succeeded. Expected an error.`,
+      requirement: ['validates-queries', 'confirms-after-storing'],
     }))
 }
 
@@ -150,11 +187,11 @@ function findWrongReportResponses(run: Run): Witness[] {
     const event = Math.max(request.event, request.endEvent)
     if (from === 'retries' && outcome !== 'ok') {
       const because = `A repeated order has the outcome ${outcome}. Expected ${format(payload)}.`
-      return [{ event, because }]
+      return [{ event, because, requirement: 'confirms-after-storing' }]
     }
     if (orderedIds.has(payload.id) || (outcome === 'ok' && result === null)) return []
     const because = `A poll for an unknown ID has the outcome ${outcome} and returned ${format(result)}. Expected null.`
-    return [{ event, because }]
+    return [{ event, because, requirement: 'unknown-id' }]
   })
 }
 
@@ -165,7 +202,7 @@ function findUnpublishedOrders(run: Run): Witness[] {
     const isPublished = published.some(({ payload, atMs }) => payload.id === id && atMs <= endMs!)
     if (outcome !== 'ok' || isPublished) return []
     const because = `The order ${format(id)} was confirmed, but the broker had not accepted its request. Expected a published request for every confirmed order, including a repeated one.`
-    return [{ event: endEvent, because }]
+    return [{ event: endEvent, because, requirement: 'confirms-after-storing' }]
   })
 }
 
@@ -229,21 +266,21 @@ export default [
         checks: ['correct-page'],
       },
       {
+        id: 'bounded-fetch',
         text: 'The coordinator fetches at most `offset + limit` hotels from each shard per request.',
-        told: ['hotels. Expected at most'],
       },
     ],
     constraints: [
       "The response remains `{ hotels, missing }`. Each hotel is `{ id, distance }` and comes from a shard's response to this request.",
       {
+        id: 'responds-after-last-call',
         text: 'The coordinator responds within 2 ms after the last call ends.',
-        told: ['after its last call'],
       },
       {
         text: 'It always responds within `deadlineMs` plus 5 ms, and it lists a shard in `missing` only if a call to it has failed or is still unanswered at the deadline.',
         checks: ['every-search-answered-deadline', 'waits-for-workers'],
       },
-      { text: 'It rejects invalid queries with an error.', told: ['invalid request'] },
+      { id: 'validates-queries', text: 'It rejects invalid queries with an error.' },
       'Grading varies `shards` and `deadlineMs`, and it pauses and crashes shards.',
     ],
     success: 'The coordinator now applies the offset, because only it sees the whole ranking.',
@@ -279,20 +316,20 @@ export default [
     task: 'A call to a vendor normally takes at most 61 ms, but 1% of the calls now take 300 ms, so many searches return a partial result. Change `search.ts` to recover these quotes.',
     checklist: [
       {
+        id: 'two-attempts',
         text: 'A vendor is missing only after two calls to it have each failed or had no response for more than 61 ms.',
-        told: ['Expected two attempts', 'responded in time'],
       },
       {
+        id: 'no-needless-retry',
         text: 'A search calls a vendor at most twice, and the second time only if the first call has failed or had no response for more than 61 ms.',
-        told: ['unnecessary second call', 'times. Expected at most 2'],
       },
       {
+        id: 'prompt-search',
         text: 'A search responds within 2 ms of having all quotes, and always within `deadlineMs` plus 5 ms.',
-        told: ['A search took', 'after it had all quotes'],
       },
     ],
     constraints: [
-      { text: 'A search calls all vendors as soon as it starts.', told: ['at its start'] },
+      { id: 'calls-at-start', text: 'A search calls all vendors as soon as it starts.' },
       quoteShape,
       'Grading varies `vendors` and `deadlineMs` (130 to 500 ms), and it pauses, partitions, and crashes vendors.',
     ],
@@ -340,16 +377,16 @@ export default [
     task: 'While one vendor is unreachable, every search waits for the whole deadline. Change `search.ts` so that it stops waiting for the last vendor after 80 ms.',
     checklist: [
       {
+        id: 'not-too-late',
         text: 'A search responds as soon as at least 80 ms have passed and all vendors but one have returned a quote. It also responds when every vendor has returned a quote or an error, or when `deadlineMs` has passed.',
-        told: ['too late'],
       },
       {
+        id: 'not-too-early',
         text: 'It does not respond, time out a call, or abort a call before the first of these moments.',
-        told: ['too early', 'abandoned its call'],
       },
     ],
     constraints: [
-      { text: 'A search calls every vendor exactly once, at its start.', told: ['at its start'] },
+      { id: 'calls-at-start', text: 'A search calls every vendor exactly once, at its start.' },
       quoteShape,
       'The response can be up to 2 ms late. A refused connection counts as an error.',
       'Grading varies `vendors` and `deadlineMs`, and it pauses, partitions, and crashes vendors, sometimes two at a time.',
@@ -406,10 +443,10 @@ export default [
         checks: ['report-deadline', 'each-report-own-numbers'],
       },
       {
+        id: 'confirms-after-storing',
         text: '`order` returns `{ id }` only after it has stored the report and published the request, and otherwise fails with an error. It rejects an invalid ID. A client can repeat any order with the same ID, which does not reset the report.',
-        told: ['was confirmed', 'invalid request', 'A repeated order'],
       },
-      { text: 'A poll for an unknown ID returns `null`.', told: ['unknown ID'] },
+      { id: 'unknown-id', text: 'A poll for an unknown ID returns `null`.' },
       'A poll may fail while the database is down.',
       'Grading varies `vendors` and `reportDeadlineMs`, and it crashes the service, its database, and the broker.',
     ],

@@ -11,6 +11,8 @@ import {
 } from 'orrery'
 import { users } from './lab.ts'
 
+export const explicitSubjects = true
+
 export const lateMs = 200
 
 export const getPhone = (user: string): string => `phone#${users.indexOf(user) + 1}`
@@ -50,7 +52,11 @@ export function findUndelivered(run: Run): Witness[] {
       const accepted = `${request.to} confirmed ${id} at ${formatMs(request.sentMs)}`
       const because = `${accepted}, but it never reached ${to}, whose phone ${phone}`
       // A later connection should have delivered the message, so the history must include it.
-      return { event: Math.max(request.event, connection?.event ?? 0), subject: to, because }
+      return {
+        event: Math.max(request.event, connection?.event ?? 0),
+        subject: [to, id, request.to, connection?.to],
+        because,
+      }
     })
 }
 
@@ -61,7 +67,7 @@ export function findMisplaced(run: Run, shown: readonly EventView[] = listShown(
     const request = requests.get(payload?.id)
     const report = (problem: string): Witness => ({
       event,
-      subject: request?.payload.id,
+      subject: [request?.payload.id, instance],
       because: `${instance} showed ${payload?.id} ${problem}`,
     })
     if (
@@ -88,7 +94,7 @@ function findLate(run: Run): Witness[] {
     const { id, to } = request.payload
     const because = `${to} waited ${formatMs(delayMs)} for ${id}; expected at most ${lateMs} ms`
     return delayMs > lateMs && !run.hasFaults()
-      ? { event: request.event, subject: id, because }
+      ? { event: request.event, subject: [id, to], because }
       : []
   })
 }

@@ -20,21 +20,31 @@ function findWrongReceipts(run: Run): Witness[] {
   const isDisturbed = ['redis', 'database/gateway'].some((name) => run.outages(name).length > 0)
   return run.requests('send').flatMap((request) => {
     const { event, payload, result, sentMs, waitedMs, failed } = request
-    const report = (problem: string): Witness => ({
+    const report = (problem: string, requirement?: string): Witness => ({
       event,
-      subject: payload.id,
+      subject: [payload.id, payload.to],
       because: `${payload.id} ${problem}`,
+      requirement,
     })
     if (waitedMs > 500 && !isDisturbed) {
-      return report(`had no response for ${formatMs(waitedMs)}; expected at most 500 ms`)
+      return report(
+        `had no response for ${formatMs(waitedMs)}; expected at most 500 ms`,
+        'timely-response',
+      )
     }
     if (failed) return []
     if (typeof result?.delivered !== 'boolean') {
-      return report(`got the response ${JSON.stringify(result)}; expected { delivered }`)
+      return report(
+        `got the response ${JSON.stringify(result)}; expected { delivered }`,
+        'delivered-is-true',
+      )
     }
     const shown = findShown(run, request)
     if (result.delivered && !(shown && shown.event < request.endEvent)) {
-      return report(`was reported as delivered before ${payload.to}’s phone had it`)
+      return report(
+        `was reported as delivered before ${payload.to}’s phone had it`,
+        'delivered-is-true',
+      )
     }
     const ack = run.calls('gateway', 'WS message').find(({ frame }) => frame?.text === payload.id)
     const ackMs = Math.round((ack?.startedMs ?? Number.POSITIVE_INFINITY) - sentMs)
@@ -43,6 +53,7 @@ function findWrongReceipts(run: Run): Witness[] {
     return report(
       `was reported as not delivered by ${request.to}, ` +
         `although ${ack?.to} received its acknowledgment after ${ackMs} ms`,
+      'delivery-reported',
     )
   })
 }
@@ -127,16 +138,16 @@ export default [
     task: 'Each phone now acknowledges a message by sending its ID back on the socket, but `send` reports every message as delivered. Change `gateway.ts` so that its response `{ delivered }` is accurate.',
     checklist: [
       {
+        id: 'delivered-is-true',
         text: '`delivered` is true only if the phone has the message, even if Redis restarts.',
-        told: ['before', 'expected { delivered }'],
       },
       {
+        id: 'delivery-reported',
         text: 'It is true if any gateway receives the acknowledgment within 200 ms.',
-        told: ['not delivered'],
       },
       {
+        id: 'timely-response',
         text: '`send` responds within 500 ms, even if the phone is unreachable.',
-        told: ['no response'],
       },
     ],
     constraints: [

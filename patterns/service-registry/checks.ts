@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Interval {
   fromMs: number
   untilMs: number
@@ -77,6 +79,7 @@ function findFailedOrders(run: Run) {
     return {
       event: endEvent < 0 ? event : endEvent,
       because: `${unsuccessful.length} of ${orders.length} orders failed. Expected ${payload.id} to succeed, because ${reachable.length} of the stock instances could be reached. The error was: ${error ?? 'no response'}`,
+      subject: payload.id,
     }
   })
 }
@@ -89,7 +92,11 @@ function findWrongResponses(run: Run) {
   return getOrders(run).flatMap(({ outcome, endEvent, payload, result }) => {
     if (outcome !== 'ok') return []
     if (payload.sku === null)
-      return { event: endEvent, because: `${payload.id} has no SKU. Expected the order to fail.` }
+      return {
+        event: endEvent,
+        because: `${payload.id} has no SKU. Expected the order to fail.`,
+        subject: payload.id,
+      }
     const expected = { id: payload.id, inStock: payload.quantity <= unitsInStock[payload.sku]! }
     const isCorrect = result?.id === expected.id && result.inStock === expected.inStock
     if (isCorrect && checked.has(payload.id)) return []
@@ -135,6 +142,7 @@ function findUndiscoveredCall(run: Run) {
   return {
     event: call.event,
     because: `${call.from} called ${call.to}, which no lookup had returned. Expected calls only to discovered addresses.`,
+    subject: call.to,
   }
 }
 
@@ -202,6 +210,7 @@ function findIdleInstance(run: Run) {
       return {
         event,
         because: `${instance} was healthy but received 0 stock checks in ${formatMs(limitMs)}. Expected at least 1.`,
+        subject: instance,
       }
     }
   }
@@ -221,6 +230,7 @@ function findCallAfterExit(run: Run) {
   return failed.map(({ event, endEvent }) => ({
     event: endEvent < 0 ? event : endEvent,
     because: `${failed.length} of the stock checks sent to ${instance} failed during or after its shutdown. Expected 0.`,
+    subject: instance,
   }))
 }
 

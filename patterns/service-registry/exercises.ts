@@ -25,6 +25,7 @@ function findExcessDiscoveryCalls(run: Run) {
   if (count <= maxDiscoveryCalls) return undefined
   return {
     because: `The client sent ${count} lookups and health checks per refresh interval. Expected at most ${maxDiscoveryCalls}.`,
+    requirement: 'few-lookups',
   }
 }
 
@@ -53,6 +54,8 @@ function findExcessFailedCalls(run: Run) {
   return {
     event,
     because: `${calls.length} stock checks were sent to ${to} during one outage. Expected at most ${maxFailedCalls}.`,
+    requirement: 'avoids-failed-instance',
+    subject: to,
   }
 }
 
@@ -62,6 +65,7 @@ function findSlowOrder(run: Run) {
   return {
     event: order.endEvent,
     because: `An order took ${formatMs(order.latencyMs!)}. Expected at most 700 ms.`,
+    requirement: 'timely-order',
   }
 }
 
@@ -72,7 +76,7 @@ function findRepeatedCall(run: Run) {
     const first = answered.get(payload?.id)
     if (first) {
       const because = `The stock check for ${payload?.id} was also sent to ${to}, although ${first} responded within 100 ms. Expected no further call.`
-      return { event, because }
+      return { event, because, requirement: 'no-needless-retry', subject: payload?.id }
     }
     if ((outcome === 'ok' || outcome === 'failed') && latencyMs <= 100)
       answered.set(payload?.id, to)
@@ -117,6 +121,7 @@ function findUnevenShare(run: Run) {
       return {
         event: calls.at(-1)!.event,
         because: `${instance} received ${count} of the ${calls.length} stock checks that went to ${healthy.length} healthy instances. Expected an even share of about ${Math.round(share)}.`,
+        requirement: 'even-share',
       }
     }
   }
@@ -130,12 +135,16 @@ function findWrongExit(run: Run) {
     .find(({ instance, atMs }) => instance !== shutdown?.to || atMs < shutdown.sentMs)
   if (unrequested) {
     const because = `${unrequested.instance} exited without a shutdown call. Expected it to keep running.`
-    return { event: unrequested.event, because }
+    return { event: unrequested.event, because, requirement: 'runs-until-shutdown' }
   }
   if (!shutdown) return undefined
   const { to, sentMs, outcome, event } = shutdown
   if (outcome !== 'ok')
-    return { event, because: `The outcome of the shutdown call was "${outcome}". Expected "ok".` }
+    return {
+      event,
+      because: `The outcome of the shutdown call was "${outcome}". Expected "ok".`,
+      requirement: 'runs-until-shutdown',
+    }
   const isReachable = !overlaps(getOutages(run, to, 'registry'), sentMs, sentMs + 200)
   const limitMs = run.knobs.renewMs + (isReachable ? 600 : run.knobs.leaseMs + 800)
   const stop = run.events('stop').find(({ instance }) => instance === to)
@@ -144,6 +153,7 @@ function findWrongExit(run: Run) {
   return {
     event: stop?.event,
     because: `${to} ran for ${formatMs(elapsedMs)} after the shutdown call. Expected it to exit within ${formatMs(limitMs)}.`,
+    requirement: 'exits-after-shutdown',
   }
 }
 
@@ -167,6 +177,7 @@ function findUnregisteredInstance(run: Run) {
     return {
       event: lookup.endEvent,
       because: `A lookup omitted ${instance}, which was running. Expected it to be registered.`,
+      requirement: 'runs-until-shutdown',
     }
   }
   return undefined
@@ -186,6 +197,7 @@ function findOrderWithoutAddress(run: Run) {
   return {
     event: order.lastEvent,
     because: `The shop called no instance for ${order.payload.id}. Its latest lookup ${cause}. Expected it to use an address that it already knew.`,
+    subject: order.payload.id,
   }
 }
 
@@ -340,14 +352,14 @@ export default [
         checks: ['graceful-shutdown'],
       },
       {
+        id: 'exits-after-shutdown',
         text: 'If the instance can reach the registry, it exits with `platform.stop` within `renewMs + 600` ms of the call. Otherwise, it exits within `leaseMs + renewMs + 800` ms.',
-        told: ['Expected it to exit'],
       },
     ],
     constraints: [
       {
+        id: 'runs-until-shutdown',
         text: 'An instance stays registered and keeps running until it receives `shutdown`, and that call succeeds.',
-        told: ['to be registered', 'to keep running', 'Expected "ok"'],
       },
       'Grading varies `renewMs` and `leaseMs`.',
     ],
@@ -423,8 +435,8 @@ export default [
     task: 'With a lease of 3 s, the shop keeps sending a share of its stock checks to a failed instance. Change `lib/load-balancer.ts` so that it avoids that instance without waiting for the registry.',
     checklist: [
       {
+        id: 'avoids-failed-instance',
         text: 'While other instances are available, a failed instance gets at most 15 stock checks during each outage, whether it refuses connections or stops responding.',
-        told: ['during one outage'],
       },
       {
         text: 'Every healthy instance, including a new or recovered one, gets a stock check at least once per second from its next heartbeat on.',
@@ -435,23 +447,23 @@ export default [
         checks: ['no-failed-orders', 'correct-responses', 'failed-requests'],
       },
       {
+        id: 'timely-order',
         text: 'No order takes more than 700 ms. A healthy instance can take 100 ms to respond.',
-        told: ['An order took'],
       },
       {
+        id: 'even-share',
         text: 'Each healthy instance gets 40% to 160% of an even share of the stock checks, even while another instance is down. A new or recovered instance reaches that share within 1.5 s.',
-        told: ['an even share'],
       },
     ],
     constraints: [
       { text: 'The shop uses only addresses from `discover`.', checks: ['discovered-addresses'] },
       {
+        id: 'no-needless-retry',
         text: 'A stock check is not repeated if an instance answers or rejects it within 100 ms, and a rejection fails the order.',
-        told: ['no further call'],
       },
       {
+        id: 'few-lookups',
         text: 'The shop sends at most 6 lookups and health checks per `renewMs` on average, including those of `discover`.',
-        told: ['lookups and health checks'],
       },
       'Outages last up to 4 s, can repeat, and can affect several of up to four instances simultaneously.',
       'The router uses the same module, and grading covers both types of discovery.',

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 type Order = { id: string; customer: string; day: string; recipient: string | null }
 type Submission = { order: Order; acknowledgedMs: number }
 
@@ -51,7 +53,11 @@ function findOnTwoShards(run: Run, field: 'id' | 'customer') {
   for (const { shard, orders } of stored(run)) {
     for (const { [field]: value } of orders) {
       const other = locations.get(value) ?? shard
-      if (other !== shard) return `${value} is on ${other} and ${shard}; expected one shard`
+      if (other !== shard)
+        return {
+          because: `${value} is on ${other} and ${shard}; expected one shard`,
+          subject: [value, other, shard],
+        }
       locations.set(value, shard)
     }
   }
@@ -148,6 +154,7 @@ export function findExcessMoves(run: Run) {
     value: moved,
     limit,
     because: `${moved} of ${total} orders moved${cause}; expected at most ${limit}`,
+    requirement: 'few-moves',
   }
 }
 
@@ -160,7 +167,7 @@ function findNeedlessMoves(run: Run) {
       firstShard.set(id, from)
       if (from === to || Number(to.split('#')[1]) > run.knobs.shards) return []
       const because = `the order of ${customer} moved from ${from} to ${to}; expected no move between old shards`
-      return { event, because }
+      return { event, because, subject: [customer, from, to] }
     }),
   )
 }
@@ -225,25 +232,24 @@ export default [
       )
       if (lost.length === 0) return undefined
       const { id } = lost[0]!.order
-      return { because: `${lost.length} acknowledged orders, such as ${id}, are lost; expected 0` }
+      return {
+        because: `${lost.length} acknowledged orders, such as ${id}, are lost; expected 0`,
+        subject: id,
+      }
     },
     { id: 'no-lost-order', role: 'invariant' },
   ),
 
-  eventually(
-    'each order is stored on only one shard',
-    (run) => {
-      const because = findOnTwoShards(run, 'id')
-      return because ? { because } : undefined
-    },
-    { id: 'every-order-shard', role: 'invariant' },
-  ),
+  eventually('each order is stored on only one shard', (run) => findOnTwoShards(run, 'id'), {
+    id: 'every-order-shard',
+    role: 'invariant',
+  }),
 
   eventually(
     'all orders of a customer are stored on the same shard',
     (run) => {
-      const because = findOnTwoShards(run, 'customer')
-      return because ? { because: `customer ${because}` } : undefined
+      const witness = findOnTwoShards(run, 'customer')
+      return witness && { ...witness, because: `customer ${witness.because}` }
     },
     { id: 'one-shard-per-customer', role: 'invariant' },
   ),
@@ -292,6 +298,7 @@ export default [
           because:
             `${request.method} took ${Math.ceil(latencyOf(run, request))} ms; ` +
             'expected at most 200 ms',
+          requirement: 'fast-requests',
         })),
     {
       id: 'low-latency',
@@ -321,6 +328,7 @@ export default [
         value: skew(run),
         limit: 1.6,
         because: `the largest shard has ${times} times the mean; expected at most 1.6`,
+        requirement: 'balanced-shards',
       }
     },
     { id: 'no-shard-far-more', role: 'performance', when: hasManyNodes },

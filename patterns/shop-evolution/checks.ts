@@ -11,6 +11,8 @@ import {
 } from 'orrery'
 import { getLoadMs, getStartMs, shards, statementMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Item {
   id: string
   product: string
@@ -82,7 +84,7 @@ function findIncorrectLists(run: Run): Witness[] {
     const list: Product[] = Array.isArray(result) ? result : []
     if (format(list) !== format(expected)) {
       const because = `The list for ${JSON.stringify(payload)} contains "${format(list)}" instead of "${format(expected)}".`
-      return [{ event, because }]
+      return [{ event, because, subject: [category, brand] }]
     }
     const wrong = list.find(({ id, sold }) => !(sold <= units.get(id)!))
     if (wrong === undefined) return []
@@ -101,7 +103,11 @@ function findIncorrectContents(run: Run): Witness[] {
   return [...listSuccesses(run, 'cart'), ...listSuccesses(run, 'checkout')].flatMap((request) => {
     const { method, payload, result, endEvent: event } = request
     const report = (problem: string): Witness[] => [
-      { event, because: `The ${method} response for ${payload.customer} ${problem}.` },
+      {
+        event,
+        because: `The ${method} response for ${payload.customer} ${problem}.`,
+        subject: payload.customer,
+      },
     ]
     const added = adds.get(payload.customer) ?? []
     const items: Item[] = result?.items ?? []
@@ -144,6 +150,7 @@ function findLostWrites(run: Run): Witness[] {
     .map(({ payload, endEvent: event }) => ({
       event,
       because: `The cart item ${payload.id} was confirmed but is not stored.`,
+      subject: `item ${payload.id}`,
     }))
   const lostOrders = listSuccesses(run, 'checkout')
     .filter(({ result }) => result !== null)
@@ -172,7 +179,7 @@ function findIncorrectHistories(run: Run): Witness[] {
       (result.map(formatOrder).join() === stored.map(formatOrder).join() ||
         (result.length === 0 && !isConfirmed))
     const because = `The order history of ${payload.customer} differs from the stored orders.`
-    return isCorrect ? [] : [{ event, because }]
+    return isCorrect ? [] : [{ event, because, subject: payload.customer }]
   })
 }
 
@@ -197,7 +204,7 @@ function findStaleLists(run: Run): Witness[] {
     const stale = (result as Product[]).find(({ id, sold }) => sold < countUnits(orders, id))
     if (stale === undefined) return []
     const because = `A list shows ${stale.sold} sales of ${stale.id}, but ${countUnits(orders, stale.id)} were confirmed more than 4 s earlier.`
-    return [{ event, because }]
+    return [{ event, because, subject: stale.id }]
   })
 }
 

@@ -34,12 +34,14 @@ function findCheckoutProblems(run: Run): Witness[] {
     .map(({ event, payload }) => ({
       event,
       because: `The checkout of ${payload.orderId} failed or took more than 1 s, although its server and database were running.`,
+      subject: payload.orderId,
     }))
   const repeated = [...Map.groupBy(run.published('order.placed'), ({ payload }) => payload?.id)]
     .filter(([, events]) => events.length > maxPublications)
     .map(([id, events]) => ({
       event: events.at(-1)!.event,
       because: `The event of ${id} was published ${events.length} times. The limit is ${maxPublications}.`,
+      requirement: 'few-publications',
     }))
   return [...failed, ...repeated]
 }
@@ -62,7 +64,7 @@ function findSheddingProblem(run: Run): Witness | undefined {
     const waited = `${Math.round(waitedMs)} ms`
     if (waitedMs > 1_500) {
       const because = `The \`${method}\` request waited ${waited}. Expected a result within 1500 ms. ${describeBottleneck(run)}`
-      return { event, because }
+      return { event, because, highlights: [method] }
     }
     if (failed && method !== 'browse')
       return {
@@ -73,16 +75,19 @@ function findSheddingProblem(run: Run): Witness | undefined {
       return {
         event,
         because: `A list was rejected although there was room for it. ${describeBottleneck(run)}`,
+        requirement: 'no-needless-rejection',
       }
     if (!failed && method === 'browse' && !answered.has(request))
       return {
         event,
         because: 'A list did not come from its own call to the shop. Expected no cache.',
+        requirement: 'no-cache',
       }
   }
   if (run.knobs.tier <= sustainableTier || measureServedLists(run) >= 25) return undefined
   return {
     because: `The gateway served ${measureServedLists(run)}% of the lists. Expected at least 25%. ${describeBottleneck(run)}`,
+    requirement: 'lists-served',
   }
 }
 
@@ -230,8 +235,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'few-publications',
         text: `No event is published more than ${maxPublications} times.`,
-        told: ['was published'],
       },
       { text: 'Utilization stays at or below 85%.', checks: ['waits-not-grow-while'] },
       {
@@ -330,16 +335,16 @@ export default [
       {
         text: 'Every request gets a response or an error within 1.5 s, and only product lists fail.',
       },
-      { text: 'At least 25% of the lists are served.', told: ['Expected at least 25%'] },
+      { id: 'lists-served', text: 'At least 25% of the lists are served.' },
       {
+        id: 'no-needless-rejection',
         text: 'At 30,000 requests per second or less, no list is rejected.',
-        told: ['there was room'],
       },
     ],
     constraints: [
       {
+        id: 'no-cache',
         text: 'Each list comes from its own call to the shop, so you cannot use a cache.',
-        told: ['Expected no cache'],
       },
       'After a crash of the database, the requirements apply again 1 s after its restart.',
     ],

@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface WrittenLine {
   position: number
   written_ms: number
@@ -89,7 +91,7 @@ export function findWrongLines(run: Run, transform: (message: string) => string)
     const quote = (text: string) =>
       `\`${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}\``
     const because = `The collector stored line ${line.position} as ${quote(actual)}; expected ${original ? quote(expected) : expected}.`
-    return [{ event: batch?.event, because }]
+    return [{ event: batch?.event, because, subject: `line ${line.position}` }]
   })
 }
 
@@ -110,6 +112,7 @@ export function findMissingLines(run: Run): Witness[] {
     because:
       `${missing.length} of the ${written.length} lines on the volume never reached the ` +
       `collector, including line ${position}; expected 0 missing lines.`,
+    subject: `line ${position}`,
     missing: { service: 'collector', table: 'stored_lines', column: 'position', value: position },
   }))
 }
@@ -145,6 +148,8 @@ export function findNeedlessResend(run: Run): Witness | undefined {
             because:
               `The shipper resent acknowledged line ${position} after 0 crashes; ` +
               'expected a resend only after a crash.',
+            requirement: 'few-resends',
+            subject: `line ${position}`,
           }
         }
       }
@@ -155,6 +160,7 @@ export function findNeedlessResend(run: Run): Witness | undefined {
         because:
           `The shipper resent ${repeated.size} acknowledged lines after one crash; ` +
           `expected at most ${maxBatchLines}.`,
+        requirement: 'few-resends',
       }
     }
   }
@@ -174,7 +180,7 @@ function findRetryStorm(run: Run): Witness | undefined {
       const because =
         `The shipper sent line ${position} ${earlier.length + 1} times in one second; ` +
         `expected at most ${maxAttemptsPerSecond}.`
-      return { event: call.event, because }
+      return { event: call.event, because, subject: `line ${position}` }
     }
   }
   return undefined
@@ -201,6 +207,7 @@ export function findDeletedLines(run: Run): Witness[] {
   return lost.map(({ position }) => ({
     event: findPodDeletion(run),
     because: `The shipper stopped at ${stoppedMs} ms with ${lost.length} lines unsent, including line ${position}, and the volume was deleted; expected 0 unsent lines.`,
+    subject: `line ${position}`,
   }))
 }
 
@@ -227,21 +234,28 @@ export default [
     (run) => {
       // An order ID can contain a card number, which a shipper is allowed to mask.
       const messages = storedLines(run).map(({ message }) => maskCards(message))
-      return run.requests().flatMap(({ outcome, payload, result, endEvent, endMs = 0 }) => {
-        if (outcome !== 'ok') return []
-        const totalCents = payload.quantity * 1_250
-        if (result?.id !== payload.id || result?.totalCents !== totalCents) {
-          const because =
-            `The response was ${JSON.stringify(result)}; ` +
-            `expected order ${payload.id} with ${totalCents} cents.`
-          return [{ event: endEvent, because }]
-        }
-        if (!isDue(run, endMs)) return []
-        const prefix = `Confirmed order ${payload.id} for ${totalCents} cents`
-        const maskedPrefix = maskCards(prefix)
-        if (messages.some((message) => message.startsWith(maskedPrefix))) return []
-        return [{ because: `The collector has 0 lines that start with \`${prefix}\`; expected 1.` }]
-      })
+      return run
+        .requests()
+        .flatMap(({ outcome, payload, result, endEvent, endMs = 0 }): Witness[] => {
+          if (outcome !== 'ok') return []
+          const totalCents = payload.quantity * 1_250
+          if (result?.id !== payload.id || result?.totalCents !== totalCents) {
+            const because =
+              `The response was ${JSON.stringify(result)}; ` +
+              `expected order ${payload.id} with ${totalCents} cents.`
+            return [{ event: endEvent, because, subject: payload.id }]
+          }
+          if (!isDue(run, endMs)) return []
+          const prefix = `Confirmed order ${payload.id} for ${totalCents} cents`
+          const maskedPrefix = maskCards(prefix)
+          if (messages.some((message) => message.startsWith(maskedPrefix))) return []
+          return [
+            {
+              because: `The collector has 0 lines that start with \`${prefix}\`; expected 1.`,
+              subject: payload.id,
+            },
+          ]
+        })
     },
     { id: 'confirmed-orders-are-logged', role: 'invariant', scenarios: withoutDeletion },
   ),

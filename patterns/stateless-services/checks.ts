@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 const listRequests = (run: Run, method: string) =>
   run.requests().filter((request) => request.method === method)
 
@@ -52,7 +54,14 @@ export function findLostCarts(run: Run): Witness[] {
       const found = expected.filter((productId) => listItems(request).includes(productId))
       if (found.length === expected.length) continue
       const because = `The cart of ${getShopperName(run, request.payload.shopper)} has ${countItems(found.length)} that the shopper added; expected ${expected.length}. ${explainLostCart(run, request)}`
-      return [{ event: request.endEvent, because }]
+      return [
+        {
+          event: request.endEvent,
+          because,
+          requirement: 'cookie-lifetime',
+          subject: request.payload.shopper,
+        },
+      ]
     }
     return []
   })
@@ -78,7 +87,13 @@ export function findWrongCarts(run: Run, isPremium = (_items: number[]) => false
       const subtotal = items.reduce((sum, productId) => sum + 1_000 + 50 * productId, 0)
       const total = isPremium(items) ? Math.round(subtotal * 0.8) : subtotal
       if (result?.totalCents === total) return []
-      return [{ event, because: `${cart} costs ${result?.totalCents} cents; expected ${total}.` }]
+      return [
+        {
+          event,
+          because: `${cart} costs ${result?.totalCents} cents; expected ${total}.`,
+          requirement: 'session-decoded',
+        },
+      ]
     })
 }
 
@@ -88,12 +103,21 @@ const listAttacks = (run: Run) =>
 
 const isReplay = ({ payload }: CallView) => payload.tampering === 'signed out'
 
+const requirementsByTampering: Record<string, string> = {
+  'mixed cookies': 'rejects-mixed-cookies',
+  'removed cookie': 'rejects-mixed-cookies',
+  forged: 'rejects-forgery',
+  expired: 'cookie-lifetime',
+  extended: 'cookie-lifetime',
+}
+
 function findAccepted(attacks: CallView[]): Witness[] {
   return attacks
     .filter(({ result }) => result.status !== 401)
     .map(({ endEvent, payload, result }) => ({
       event: endEvent,
       because: `A request with an invalid cookie (${payload.tampering}) got status ${result.status}; expected 401.`,
+      requirement: requirementsByTampering[payload.tampering],
     }))
 }
 
@@ -114,9 +138,10 @@ export function findAcceptedReplays(run: Run): Witness[] {
   return replays.flatMap((attack) => {
     const signOut = signOuts.find(({ payload }) => payload.shopper === attack.payload.shopper)
     const cause = `${findInstance(signOut)} had confirmed the sign-out, but the session was still valid for ${findInstance(attack)}.`
-    return findAccepted([attack]).map(({ event, because }) => ({
-      event,
-      because: `${because} ${cause}`,
+    return findAccepted([attack]).map((witness) => ({
+      ...witness,
+      because: `${witness.because} ${cause}`,
+      subject: [findInstance(attack), findInstance(signOut)],
     }))
   })
 }
@@ -148,7 +173,7 @@ function findIdleInstances(run: Run): Witness[] {
     const received = calls.filter(({ to }) => to === instance).length
     if (received >= calls.length / 5) return []
     const because = `${instance} received ${received} of ${calls.length} requests after its restart; expected at least 20%.`
-    return [{ event: calls.at(-1)!.event, because }]
+    return [{ event: calls.at(-1)!.event, because, subject: instance }]
   })
 }
 

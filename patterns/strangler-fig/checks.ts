@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export interface Row {
   id: number
   address: string
@@ -65,7 +67,14 @@ function findStaleReads(run: Run): Witness[] {
       const valid = listValidAddresses(saves, id, sentMs, endMs!)
       if (valid.includes(result?.address)) return []
       const because = `A courier received ${quote(result?.address)} for customer ${id}; expected ${quote(valid[0])}`
-      return [{ event: endEvent, because }]
+      return [
+        {
+          event: endEvent,
+          because,
+          subject: `customer ${id}`,
+          highlights: [valid[0], result?.address],
+        },
+      ]
     })
 }
 
@@ -97,7 +106,13 @@ function findLostSaves(run: Run): Witness[] {
       const valid = listValidAddresses(saves, id, run.endMs, run.endMs)
       if (valid.includes(table.get(id) ?? '')) return []
       const because = `The owner \`${owner}\` stores ${quote(table.get(id))} for customer ${id}; expected ${quote(valid[0])}`
-      return [{ event: promotion && findFirstResponse(run, promotion), because }]
+      return [
+        {
+          event: promotion && findFirstResponse(run, promotion),
+          because,
+          subject: `customer ${id}`,
+        },
+      ]
     })
   })
 }
@@ -108,6 +123,7 @@ function findDifferingRows(run: Run): Witness[] {
     .filter((id) => legacy.get(id) !== extracted.get(id))
     .map((id) => ({
       because: `Customer ${id} has ${quote(legacy.get(id))} in the monolith and ${quote(extracted.get(id))} in the new service; expected equal rows`,
+      subject: `customer ${id}`,
     }))
 }
 
@@ -195,6 +211,7 @@ function findSavesBehindBackfill(run: Run): Witness[] {
     .map(({ event, payload }) => ({
       event,
       because: `Customer ${payload.id} saved an address after the backfill had copied that row`,
+      subject: `customer ${payload.id}`,
     }))
 }
 

@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import { type EventLog, findSpikesOverLimit, readLog, sizeMs } from './lab.ts'
 
+export const explicitSubjects = true
+
 const maxDelayMs = 100
 const processors = ['guard', 'report', 'sessions']
 
@@ -99,6 +101,9 @@ export const sideOutput: Output = {
 
 const outputs = [alerts, reports, sessions, sideOutput]
 
+const listKeys = ({ spikeId, id, machine }: Record<string, unknown>): string[] =>
+  [spikeId, id, machine].filter((key) => typeof key === 'string')
+
 const listPublished = (run: Run, output: Output) =>
   run
     .published(output.topic)
@@ -109,22 +114,33 @@ function listExpected(run: Run, output: Output) {
   const published = listPublished(run, output)
   return output.expect(readLog(run), run).map(({ payload, record }) => {
     const text = output.describe({ ...payload })
-    return { text, record, message: published.find((other) => other.text === text)?.message }
+    return {
+      text,
+      record,
+      subject: listKeys({ ...payload }),
+      message: published.find((other) => other.text === text)?.message,
+    }
   })
 }
 
 const findMissing = (run: Run, output: Output): Witness[] =>
   listExpected(run, output)
     .filter(({ message }) => !message)
-    .map(({ text, record }) => ({ event: record.event, because: `The ${text} is missing.` }))
+    .map(({ text, record, subject }) => ({
+      event: record.event,
+      because: `The ${text} is missing.`,
+      requirement: 'alert-raised',
+      subject,
+    }))
 
 function findIncorrect(run: Run, output: Output): Witness[] {
   const expected = listExpected(run, output)
-  return listPublished(run, output).flatMap(({ message: { event }, text }) => {
+  return listPublished(run, output).flatMap(({ message: { event, payload }, text }) => {
+    const subject = listKeys({ ...payload })
     const match = expected.find((other) => other.text === text)
-    if (!match) return [{ event, because: `The ${text} does not match the event log.` }]
+    if (!match) return [{ event, because: `The ${text} does not match the event log.`, subject }]
     if (event > match.record.event) return []
-    return [{ event, because: `The ${text} was published too early.` }]
+    return [{ event, because: `The ${text} was published too early.`, subject }]
   })
 }
 
@@ -187,7 +203,11 @@ export default [
       return run
         .requests()
         .filter(({ outcome, payload }) => outcome === 'ok' && payload.id && !stored.has(payload.id))
-        .map(({ event, payload }) => ({ event, because: `${payload.id} is not in the log.` }))
+        .map(({ event, payload }) => ({
+          event,
+          because: `${payload.id} is not in the log.`,
+          subject: payload.id,
+        }))
     },
     { id: 'acknowledged-spikes-stored', role: 'invariant' },
   ),

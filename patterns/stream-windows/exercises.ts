@@ -31,10 +31,11 @@ const delayTarget = (output: Output): Target => ({
 
 /** Adds a cause to each error, which depends on whether an alert is missing or unexpected. */
 const explainErrors = (run: Run, output: Output, missing: string, unexpected: string): Witness[] =>
-  findErrors(run, output).map((error) => ({
-    ...error,
-    because: `${error.because} ${error.because?.endsWith('is missing.') ? missing : unexpected}`,
-  }))
+  findErrors(run, output).map((error) =>
+    error.requirement === 'alert-raised'
+      ? { ...error, because: `${error.because} ${missing}` }
+      : { ...error, because: `${error.because} ${unexpected}`, requirement: 'old-spikes-ignored' },
+  )
 
 const quietMs = 3_000
 
@@ -59,8 +60,8 @@ export default [
     title: 'Make the window slide',
     task: '`countSpikes` starts every window at a multiple of 10 s, so the guard misses the burst. Change where the window starts.',
     checklist: [
-      { text: 'Six spikes within 10 s raise an alert.', told: ['is missing'] },
-      { text: 'Older spikes do not count.', told: ['counted a spike outside'] },
+      { id: 'alert-raised', text: 'Six spikes within 10 s raise an alert.' },
+      { id: 'old-spikes-ignored', text: 'Older spikes do not count.' },
     ],
     hint: 'A sliding window starts a fixed time before its end.',
     success: 'The guard now uses a sliding window.',

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 const slowMs = 1_000
 export const maxBurst = 20
 const listOpenRequests = (run: Run) => run.requests().filter(({ method }) => method === 'open')
@@ -100,7 +102,10 @@ export function findWrongPart(run: Run, page: CallView, expected: number[]): Wit
   const { event, endEvent, payload, request, result } = page
   const parts = Array.isArray(result?.parts) ? result.parts : []
   if (parts.length !== expected.length) {
-    return { event, because: `A page had ${parts.length} parts. Expected ${expected.length}.` }
+    return {
+      event,
+      because: `A page had ${parts.length} parts. Expected ${expected.length}.`,
+    }
   }
   for (const [index, part] of expected.entries()) {
     const text = `Part ${part} of ${payload.pageId}`

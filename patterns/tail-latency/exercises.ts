@@ -25,10 +25,17 @@ function findPartialPageProblem(run: Run, page: CallView): Witness | undefined {
   const { event, endEvent, outcome, request, result, sentMs } = page
   const { deadlineMs, parts } = run.knobs
   const latencyMs = getLatencyMs(run, page)
-  const report = (because: string) => ({ event, because })
-  if (outcome !== 'ok') return report(`A page request ended as '${outcome}'. Expected a response.`)
+  const report = (because: string, requirement?: string) => ({ event, because, requirement })
+  if (outcome !== 'ok')
+    return report(
+      `A page request ended as '${outcome}'. Expected a response.`,
+      'tolerates-failed-reads',
+    )
   if (latencyMs > deadlineMs + toleranceMs) {
-    return report(`A page took ${formatMs(latencyMs)}. Expected at most ${deadlineMs} ms.`)
+    return report(
+      `A page took ${formatMs(latencyMs)}. Expected at most ${deadlineMs} ms.`,
+      'responds-on-time',
+    )
   }
 
   const all = Array.from({ length: parts }, (_, part) => part)
@@ -37,13 +44,21 @@ function findPartialPageProblem(run: Run, page: CallView): Witness | undefined {
   if (unread >= 0) {
     return report(
       `No leaf was called for part ${unread} within ${toleranceMs} ms. Expected an immediate call to readPart for each part.`,
+      'one-read-per-part',
     )
   }
   const repeated = reads.findIndex((calls) => !isSingleRead(calls))
-  if (repeated >= 0) return report(`Part ${repeated} was read again. Expected one read per part.`)
+  if (repeated >= 0)
+    return report(
+      `Part ${repeated} was read again. Expected one read per part.`,
+      'one-read-per-part',
+    )
   const readCount = groupReads(run).get(request)!.size
   if (readCount > parts) {
-    return report(`A page read ${readCount} different parts. Expected ${parts}.`)
+    return report(
+      `A page read ${readCount} different parts. Expected ${parts}.`,
+      'one-read-per-part',
+    )
   }
 
   const hasEnded = (call: CallView) => call.endEvent >= 0 && call.endEvent < endEvent
@@ -54,6 +69,7 @@ function findPartialPageProblem(run: Run, page: CallView): Witness | undefined {
   if (abandoned >= 0) {
     return report(
       `The read of part ${abandoned} stopped after a connection error, although another leaf was untried. Expected the failover that readPart provides.`,
+      'one-read-per-part',
     )
   }
 
@@ -87,10 +103,12 @@ function findPartialPageProblem(run: Run, page: CallView): Witness | undefined {
   if (pending > 0) {
     return report(
       `A page was returned before the deadline with ${pending} of ${parts} reads still pending. Expected it to wait until every read had ended or the deadline had passed.`,
+      'responds-on-time',
     )
   }
   return report(
     `A page was returned after ${formatMs(latencyMs)}. Expected it after ${formatMs(dueMs)}, at the deadline or when its last read ended.`,
+    'responds-on-time',
   )
 }
 
@@ -99,10 +117,14 @@ function findInvalidRequestProblem(run: Run, call: CallView): Witness | undefine
   const subject = `The request ${JSON.stringify(payload)}`
   if (outcome !== 'failed') {
     const because = `${subject} ended as '${outcome}'. Expected an error, because it has no valid pageId.`
-    return { event, because }
+    return { event, because, requirement: 'validates-request' }
   }
   if (!groupReads(run).has(request)) return undefined
-  return { event, because: `${subject} caused calls to the leaves. Expected none.` }
+  return {
+    event,
+    because: `${subject} caused calls to the leaves. Expected none.`,
+    requirement: 'validates-request',
+  }
 }
 
 function measureMissingPercent(run: Run): number {
@@ -156,7 +178,7 @@ function findWrongDelay(run: Run): Witness | undefined {
     const share = measureHedgeShare(reads)
     if (share > maxHedgeShare) {
       const because = `${name} the slowdown, hedging added ${formatPercent(share)} more calls. Expected at most ${formatPercent(maxHedgeShare)}.`
-      return { event: reads[0]![0]!.event, because }
+      return { event: reads[0]![0]!.event, because, requirement: 'hedge-budget' }
     }
     for (const [first, second] of reads) {
       const waitedMs = second ? second.sentMs - first!.sentMs : getLatencyMs(run, first!)
@@ -172,7 +194,7 @@ function findPoorDelay(run: Run): Witness | undefined {
   const share = measureHedgeShare(listReads(run))
   if (share > 0.08) {
     const because = `Hedging added ${formatPercent(share)} more calls, because ordinary calls outlast the delay. Expected at most 8%.`
-    return { event: listPages(run)[0]!.lastEvent, because }
+    return { event: listPages(run)[0]!.lastEvent, because, requirement: 'few-extra-calls' }
   }
   const page = listPages(run).find(({ waitedMs }) => waitedMs > 300)
   if (page === undefined) return undefined
@@ -190,7 +212,7 @@ export default [
     title: 'Choose the hedge delay',
     task: 'These leaves are slower than those in the lesson, and the service hedges half of its calls. Choose a better delay in `lib/hedge-delay.ts`.',
     checklist: [
-      { text: 'Hedging adds at most 8% more calls.', told: ['more calls'] },
+      { id: 'few-extra-calls', text: 'Hedging adds at most 8% more calls.' },
       { text: 'No page takes more than 300 ms.' },
     ],
     hint: 'A delay at the P50 latency is exceeded by half of the calls.',
@@ -267,25 +289,25 @@ export default [
     task: 'Without hedging, a page waits for its slowest read and fails if any read fails. Make `open` return a partial page instead.',
     checklist: [
       {
+        id: 'responds-on-time',
         text: 'It responds as soon as every read has succeeded or failed, or when the `deadlineMs` parameter has elapsed, whichever comes first.',
-        told: ['A page took', 'A page was returned'],
       },
       {
         text: "It returns `{ parts, missing }`. `parts` contains the leaves' responses that have arrived, ordered by part number. `missing` contains the other part numbers in ascending order.",
       },
       {
+        id: 'tolerates-failed-reads',
         text: 'It responds successfully if reads fail, even if every part is missing.',
-        told: ['A page request ended as'],
       },
     ],
     constraints: [
       {
+        id: 'one-read-per-part',
         text: 'It starts one read for each part immediately, with `readPart`, and does not retry a failed read.',
-        told: ['No leaf was called', 'was read again', 'different parts', 'The read of part'],
       },
       {
+        id: 'validates-request',
         text: 'If `pageId` is not a string, it rejects the request without starting any reads.',
-        told: ['The request {'],
       },
       `Grading uses other deadlines and fan-outs, and it pauses and crashes the leaves. The tolerance is ${toleranceMs} ms.`,
     ],
@@ -353,8 +375,8 @@ export default [
     task: 'A fixed hedge delay is too short while the leaves are slow. Make `lib/hedge-delay.ts` derive the delay from the latencies that it receives in `recordLatency`.',
     checklist: [
       {
+        id: 'hedge-budget',
         text: `Before, during, and after a slowdown by an unknown factor, hedged requests add at most ${100 * maxHedgeShare}% more calls.`,
-        told: ['hedging added'],
       },
       {
         text: `A call that is still pending is hedged within ${normalDelayMs} ms, or within that time multiplied by the factor during the slowdown.`,

@@ -1,5 +1,7 @@
 import { always, type CallView, compare, eventually, type Run, type Witness } from 'orrery'
 
+export const explicitSubjects = true
+
 export const maxPages = 45
 
 /** The sample products that the scenarios' queries can match. No exercise can edit them. */
@@ -74,7 +76,14 @@ export const findWrongResults = (run: Run, needsPrefix = false): Witness[] =>
     judgeResults(run, search, needsPrefix).flatMap(({ id, text, problem }) => {
       const verb = problem === 'missing' ? 'did not find' : 'wrongly returned'
       const because = `the search for “${search.payload.query}” ${verb} “${text}” (product ${id})`
-      return problem ? { event: search.endEvent, because } : []
+      return problem
+        ? {
+            event: search.endEvent,
+            because,
+            requirement: problem === 'missing' ? 'prefix-matches' : 'exact-matches',
+            subject: [`product ${id}`, ...search.payload.query.split(' ')],
+          }
+        : []
     }),
   )
 

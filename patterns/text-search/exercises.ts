@@ -70,10 +70,10 @@ export default [
     title: 'Search while the shopper types',
     task: 'A shopper who has typed “red boo” sees nothing. If `request.isTyping` is true, treat the last term of the query as a prefix.',
     checklist: [
-      { text: 'The last term matches every term that starts with it.', told: ['did not find'] },
+      { id: 'prefix-matches', text: 'The last term matches every term that starts with it.' },
       {
+        id: 'exact-matches',
         text: 'All other terms match exactly, and each product appears once.',
-        told: ['wrongly returned'],
       },
       fewPages,
     ],

@@ -1,6 +1,8 @@
 import { always, type CallView, compare, type Run, type Witness } from 'orrery'
 import { memoryKb } from './lab.ts'
 
+export const explicitSubjects = true
+
 /** The accepted overcount, which is 3% of the stream. */
 export const tolerance = 45
 
@@ -49,7 +51,7 @@ export function findUndercounts(run: Run): Witness[] {
       const uses = required.get(tag) ?? 0
       if (Number.isFinite(count) && count >= uses) return []
       const because = `\`${query.method}\` reported ${count} for ${tag}; expected at least ${uses}`
-      return { event: query.endEvent, subject: tag, because }
+      return { event: query.endEvent, subject: tag, because, highlights: [query.method] }
     }),
   )
 }
@@ -62,7 +64,14 @@ export function findOvercounts(run: Run): Witness[] {
       const because =
         `\`${query.method}\` reported ${count} for ${tag}, whose true count${period} is ${uses}; ` +
         `expected at most ${uses + tolerance}`
-      return count > uses + tolerance ? { event: query.endEvent, subject: tag, because } : []
+      return count > uses + tolerance
+        ? {
+            event: query.endEvent,
+            subject: tag,
+            because,
+            highlights: [query.method],
+          }
+        : []
     }),
   )
 }

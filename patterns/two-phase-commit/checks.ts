@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import { accounts, banks, openingBalance } from './lab.ts'
 
+export const explicitSubjects = true
+
 interface Branch {
   bank: string
   account: string
@@ -111,9 +113,11 @@ export function findPartialTransfers(run: Run): Witness[] {
       because:
         `${id} debited $${-debit! || 0} at ${from.bank} and credited $${credit} at ${to.bank}; ` +
         `expected $${amount} at both banks or at neither (${describeEntries(entries, id)})`,
+      subject: [id, from.bank, to.bank],
       ...(absent && {
         missing: { service: absent.bank, table: 'transactions', column: 'id', value: id },
       }),
+      highlights: [amount],
     }
   })
 }
@@ -131,6 +135,8 @@ export function findFalseResponses(run: Run, allowed: string[]): Witness[] {
       return {
         event,
         because: `${id} returned ${actual}; expected a status of ${allowed.join(' or ')}`,
+        requirement: 'final-status',
+        subject: id,
       }
     }
     if (status === 'pending') return []
@@ -142,7 +148,15 @@ export function findFalseResponses(run: Run, allowed: string[]): Witness[] {
       const because =
         `the response for ${id} was "${status}", but the balance at ${branch.bank} ` +
         `changed by ${actual}; expected ${expected}`
-      return actual === expected ? [] : { event, because }
+      return actual === expected
+        ? []
+        : {
+            event,
+            because,
+            requirement: 'final-status',
+            subject: [id, branch.bank],
+            highlights: [status, expected],
+          }
     })
   })
 }
@@ -161,7 +175,7 @@ function findIncorrectBalances(run: Run): Witness[] {
         .filter((change) => change.bank === bank && change.account === account)
         .reduce((sum, { amount }) => sum + amount, openingBalance)
       const because = `the balance of ${account} at ${bank} is ${actual}; expected ${expected}`
-      return actual === expected ? [] : { because }
+      return actual === expected ? [] : { because, subject: bank }
     }),
   )
 }
@@ -176,6 +190,7 @@ function findIgnoredLocks(run: Run): Witness[] {
       .filter((other) => other.createdMs > createdMs + 2 && other.createdMs < unlockedMs - 2)
       .map((other) => ({
         because: `${bank} accepted ${other.id} while ${id} locked ${account}; expected it to wait or abort`,
+        subject: [bank, other.id, id],
       })),
   )
 }
@@ -187,6 +202,7 @@ function findRemainingLocks(run: Run): Witness[] {
       .filter((row) => row.locked_by !== null)
       .map((row) => ({
         because: `${row.id} at ${bank} is still locked by ${row.locked_by}; expected no lock`,
+        subject: [row.locked_by, row.id, bank],
       })),
   )
 }
@@ -208,7 +224,7 @@ export function findLongLocks(run: Run): Witness[] {
       .events('restart')
       .findLast(({ atMs }) => createdMs < atMs && atMs <= deadlineMs)
     return {
-      subject: id,
+      subject: [id, bank],
       event: restart?.event ?? run.requests().find(({ payload }) => payload.id === id)?.event,
       because:
         `${id} held its lock at ${bank} for ${unlockedMs - createdMs} ms; ` +
@@ -259,6 +275,7 @@ function findNeedlessFailures(run: Run): Witness[] {
     because:
       `${request.payload.id} did not commit, although it met no fault or lock; ` +
       `the number of such requests is ${failed.length}, expected 0`,
+    subject: request.payload.id,
   }))
 }
 
@@ -280,6 +297,7 @@ const findBlockedWithdrawals = (run: Run): Witness[] =>
   listBlockedWithdrawals(run).map(({ request: { payload, waitedMs, lastEvent }, lock }) => ({
     event: lastEvent,
     because: `${payload.id} waited for ${Math.round(waitedMs)} ms because ${lock.id} had locked the account`,
+    subject: [payload.id, lock.id],
   }))
 
 export const measureLongestLockMs = (run: Run): number =>

@@ -114,7 +114,12 @@ function findMissedLimits(run: Run): Witness[] {
     'the longest lock': measureLongestLockMs(run),
   }
   return Object.entries(measurements).flatMap(([name, ms]) =>
-    ms > limitMs ? { because: `${name} took ${ms} ms; expected at most ${limitMs} ms` } : [],
+    ms > limitMs
+      ? {
+          because: `${name} took ${ms} ms; expected at most ${limitMs} ms`,
+          requirement: 'fast-commit',
+        }
+      : [],
   )
 }
 
@@ -129,7 +134,7 @@ function findLateAborts(run: Run): Witness[] {
     const vote = noVotes.find((vote) => vote.request === request)
     const waitMs = Math.ceil(endMs - (vote?.endMs ?? endMs))
     const because = `${payload.id} returned ${waitMs} ms after a no vote; expected at most 15 ms`
-    return waitMs > 15 ? { event, because } : []
+    return waitMs > 15 ? { event, because, requirement: 'fast-abort', subject: payload.id } : []
   })
 }
 
@@ -142,7 +147,7 @@ function findPrematureAborts(run: Run): Witness[] {
     const isUnanimous = yesVotes.filter((vote) => vote.request === request).length === banks.length
     if (isRetry || !isUnanimous || result?.status !== 'aborted') return []
     const because = `${payload.id} aborted although both banks voted yes in time; expected a commit`
-    return { event: endEvent, because }
+    return { event: endEvent, because, requirement: 'no-needless-abort', subject: payload.id }
   })
 }
 
@@ -190,9 +195,9 @@ export default [
         checks: ['one-final-decision', 'atomic-transfers'],
       },
       {
+        id: 'final-status',
         text: '`transfer` returns the status `committed` or `aborted`, which is final even if the client repeats the request. During a fault, it may throw.',
         checks: ['one-final-decision', 'truthful-responses'],
-        told: ['the response for', 'expected a status'],
       },
     ],
     constraints: [
@@ -247,8 +252,8 @@ export default [
         checks: ['prompt-recovery', 'brief-locks', 'locks-released'],
       },
       {
+        id: 'no-needless-abort',
         text: 'Recovery does not abort a transfer whose yes votes both arrive within `timeoutMs`, for any value of that parameter.',
-        told: ['voted yes in time'],
       },
     ],
     constraints: [
@@ -342,12 +347,12 @@ export default [
     task: 'A transfer takes two round trips to the banks. Change the coordinator so that the client waits for only one.',
     checklist: [
       {
+        id: 'fast-commit',
         text: 'In a run without faults, every response and every lock takes at most 2.2 × `latencyMs` + 15 ms.',
-        told: ['the slowest response', 'the longest lock'],
       },
       {
+        id: 'fast-abort',
         text: 'If a bank votes no, a healthy coordinator responds within 15 ms of receiving that vote, even if the other bank is slow.',
-        told: ['after a no vote'],
       },
       {
         text: 'Each transfer still changes both banks or neither, and the returned status, `committed` or `aborted`, is still final under retries and crashes of any service or database.',

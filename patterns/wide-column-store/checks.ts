@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export const nodes = [1, 2, 3, 4, 5, 6].map((n) => `node#${n}`)
 export const maxWriteMs = 80
 export const maxRows = 12
@@ -99,6 +101,7 @@ export const findWrongRows = (run: Run): Witness[] =>
           problem === 'missing'
             ? `the response lacks ${nameRow(row)}, ${explainAbsence(run, row)}`
             : `the response has ${nameRow(row)} out of place; expected each matching, unexpired row once, oldest first`,
+        highlights: [row.at && String(row.at)],
       })),
   )
 

@@ -43,7 +43,12 @@ const findEarlyConfirmations = (run: Run): Witness[] =>
   run.calls('node', 'insert').flatMap(({ parent, endMs, payload }) => {
     if (!parent || parent.failed || (endMs ?? Infinity) <= parent.endMs!) return []
     const because = `a reading was confirmed before its write to \`${payload.table}\` had finished`
-    return { event: parent.endEvent, because }
+    return {
+      event: parent.endEvent,
+      because,
+      requirement: 'confirms-after-writes',
+      subject: payload.table,
+    }
   })
 
 function checkSiteQueries(run: Run): Witness[] {
@@ -141,7 +146,7 @@ export default [
         trials: ['main'],
       },
       { text: `No partition has more than ${maxRows} rows.`, checks: ['bounded-partitions'] },
-      { text: 'A reading is confirmed only after all of its writes.', told: ['confirmed before'] },
+      { id: 'confirms-after-writes', text: 'A reading is confirmed only after all of its writes.' },
       { text: 'The result is complete after the telemetry service restarts.' },
     ],
     constraints: [

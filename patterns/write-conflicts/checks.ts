@@ -9,6 +9,8 @@ import {
 } from 'orrery'
 import { formatOperation, formatValue, type Operation, type Value } from './lab.ts'
 
+export const explicitSubjects = true
+
 type Version = Record<string, number>
 
 /** A committed write. Its version identifies the writes that its leader had processed. */
@@ -83,20 +85,27 @@ function explainDifference(difference: number, writes: readonly Write[]): string
 }
 
 /** Names one write that the wrong value fails to reflect. */
-function explain(actual: unknown, expected: Value, writes: readonly Write[]): string {
+function explain(actual: unknown, expected: Value, writes: readonly Write[]): Witness {
   if (!Array.isArray(expected)) {
     const cause = explainDifference(Number(actual) - expected, writes)
-    return `That is the sum of the amounts that the leader has accepted or received.${cause}`
+    return {
+      because: `That is the sum of the amounts that the leader has accepted or received.${cause}`,
+    }
   }
-  if (!Array.isArray(actual)) return 'The value must be an array.'
+  if (!Array.isArray(actual)) return { because: 'The value must be an array.' }
   const lost = listSurvivors(writes).find((write) => !actual.includes(getName(write)))
-  if (lost) return `The write ${describeWrite(lost)} is lost.`
+  if (lost)
+    return { because: `The write ${describeWrite(lost)} is lost.`, highlights: [getName(lost)] }
   const extra = writes.filter((a) => actual.includes(getName(a)) && !expected.includes(getName(a)))
   const undone = writes.findLast((b) =>
     extra.some((a) => a.operation.item === b.operation.item && happenedBefore(a, b)),
   )
-  if (undone === undefined) return 'The array has a duplicate or an unknown element.'
-  return `An older value survived the write ${describeWrite(undone)}.`
+  if (undone === undefined) return { because: 'The array has a duplicate or an unknown element.' }
+  return {
+    because: `An older value survived the write ${describeWrite(undone)}.`,
+    requirement: 'observed-remove',
+    highlights: [undone.operation.item],
+  }
 }
 
 /** Compares every response with the writes that its leader had accepted or received. */
@@ -110,7 +119,12 @@ export function findWrongValues(run: Run): Witness[] {
     if (normalize(result.value) === normalize(expected)) return []
     const returned = `${to} returned ${formatValue(result.value)} for ${key}`
     const reason = explain(result.value, expected, writes)
-    return { event: endEvent, because: `${returned}. Expected ${formatValue(expected)}. ${reason}` }
+    return {
+      ...reason,
+      event: endEvent,
+      because: `${returned}. Expected ${formatValue(expected)}. ${reason.because}`,
+      subject: [key, to],
+    }
   })
 }
 
@@ -133,6 +147,7 @@ function findMissedWrites(run: Run): Witness[] {
     return {
       event: endEvent,
       because: `${to} still returns ${formatValue(result.value)} for ${key}, and it has ${received.length} of the confirmed writes. Expected all ${writes.length}.`,
+      subject: [key, to],
     }
   })
 }
@@ -145,6 +160,7 @@ function findDivergence(run: Run): Witness[] {
     return {
       event: endEvent,
       because: `${to} returned ${formatValue(result.value)} for ${key}. Expected the same value as ${first.to}, which returned ${formatValue(first.result.value)}.`,
+      subject: [key, first.to, to],
     }
   })
 }

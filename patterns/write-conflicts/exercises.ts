@@ -55,7 +55,10 @@ const findProblems =
     const wrongValues = findWrongValues(run)
     const bytes = measureStateBytes(run)
     if (wrongValues.length > 0 || bytes <= maxBytes) return wrongValues
-    return { because: `A stored state has ${bytes} bytes. Expected at most ${maxBytes}.` }
+    return {
+      because: `A stored state has ${bytes} bytes. Expected at most ${maxBytes}.`,
+      requirement: 'small-state',
+    }
   }
 
 const environment = [
@@ -67,7 +70,6 @@ const despiteFaults = {
   text: 'This holds despite restarts and clocks that jump forward and backward.',
   trials: ['restarts', 'clocks'],
 }
-const tooLarge = ['A stored state has']
 
 export default [
   exercise({
@@ -107,8 +109,8 @@ export default [
       },
       despiteFaults,
       {
+        id: 'small-state',
         text: `After 40 writes of six-digit amounts on three leaders, the state takes at most ${maxCounterBytes} bytes as JSON.`,
-        told: tooLarge,
       },
     ],
     constraints: environment,
@@ -147,8 +149,8 @@ export default [
     task: "The cart in `lib/cart.ts` uses last write wins, so one leader's cart overwrites the other's. Replace it with a type that keeps additions and removals.",
     checklist: [
       {
+        id: 'observed-remove',
         text: 'A `remove` cancels exactly those additions of its item that its leader has already accepted or received.',
-        told: ['An older value survived'],
       },
       {
         text: 'An item is in the cart if at least one of its additions is not canceled. Every `add` is a new addition, even if the item is present or was removed before.',
@@ -192,8 +194,8 @@ export default [
       },
       despiteFaults,
       {
+        id: 'small-state',
         text: `After 20 writes on three leaders, the state takes at most ${maxAddressBytes} bytes as JSON.`,
-        told: tooLarge,
       },
     ],
     constraints: [
@@ -229,8 +231,8 @@ export default [
     task: 'The cart keeps a tag for every addition and a tombstone for every removed tag, and each push sends all of them. Change `lib/cart.ts` so that its size no longer depends on the number of writes.',
     checklist: [
       {
+        id: 'small-state',
         text: `With up to three different items, the state takes at most ${maxCartBytes} bytes as JSON after any number of writes.`,
-        told: tooLarge,
       },
       {
         text: 'A `remove` still cancels exactly those additions of its item that its leader has accepted or received. An item is in the cart if one of its additions is not canceled.',
