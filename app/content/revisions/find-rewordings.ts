@@ -1,6 +1,6 @@
 /**
- * Finds the names and comments that a change to a lab has replaced. A merge sees only the lines that
- * two versions share, whereas an answer can also use an old name in the lines that it adds.
+ * Finds the names and comments that a change to a lab has replaced. A merge changes only the lines
+ * that two versions share, but an answer can also use an old name in the lines that it adds.
  */
 import type { Node } from '@babel/types'
 import { knobCallPattern } from '../../model/lab/code-changes.ts'

@@ -107,7 +107,7 @@ function mergeWords(region: Region): string | null {
 const formatMarkers = ({ original, own, upstream }: Region): string =>
   `<<<<<<< patch\n${own}||||||| old code\n${original}=======\n${upstream}>>>>>>> new code\n`
 
-/** Applies the change from `original` to `upstream` to `own`, which also derives from `original`. */
+/** Applies the change from `original` to `upstream` to `own`, which has the same origin. */
 export function mergeCode(original: string, own: string, upstream: string): MergedCode {
   const succeed = (text: string): MergedCode => ({ text, ownText: text, conflicts: [] })
   if (own === original) return succeed(upstream)

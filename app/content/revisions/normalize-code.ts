@@ -18,7 +18,7 @@ export function parseCode(source: string): File | null {
 }
 
 /**
- * Returns a text that is the same for two files if they differ only in comments, whitespace, quotes,
+ * Returns a text that is the same for two files that differ only in comments, whitespace, quotes,
  * semicolons, trailing commas, redundant parentheses, the spelling of numbers, or the order of the
  * names in an import. The contents of strings, such as SQL, count as code. A file with a syntax
  * error is returned as it is, except for its line endings.

@@ -1,4 +1,4 @@
-/** Carries a change to a lab's services over to its variants and to the patches of its exercises. */
+/** Carries a change to a lab's services over to its variants and its patches. */
 import {
   isServiceCode,
   type LabFileMap,
@@ -70,7 +70,7 @@ const describeEdits = (edits: readonly Edit[]): string =>
   JSON.stringify(edits.map(({ file, find, put }) => [file, find, put]))
 
 /**
- * Variants always receive new names and comments, and other changes only if `mergesVariants` is set.
+ * Variants always receive new names and comments, and other changes only with `mergesVariants`.
  * A second call changes nothing, and it continues with the patches that a conflict has held up.
  */
 export function rebasePatches(

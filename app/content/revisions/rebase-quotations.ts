@@ -28,7 +28,7 @@ function rename(text: string, { variables, knobs }: Rewordings): string {
   })
 }
 
-/** Returns the start of the line that has replaced the anchor's line, with enough words to be unique. */
+/** Returns enough words to identify the line that has replaced the anchor's line. */
 function followAnchor(anchor: string, { before, after }: QuotedFile): string | undefined {
   const oldLines = before.split('\n')
   const index = oldLines.findIndex((line) => line.trimStart().startsWith(anchor))

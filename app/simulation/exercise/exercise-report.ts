@@ -101,7 +101,7 @@ export function createExerciseReport(
   }
 }
 
-/** Such an item fails only if a witness names it, either by its ID or by the text of its message. */
+/** Such an item fails only if a witness names it by its ID or by the text of its message. */
 const mustBeNamed = ({ id, told }: TaskRequirement): boolean =>
   id !== undefined || told !== undefined
 

@@ -3,7 +3,7 @@ import { expandLabFolder, type LabFileMap } from '../../../app/model/lab/lab-fil
 import { normalizeText } from '../../../app/model/lab/normalize-text.ts'
 import { UsageError } from '../args/usage-error.ts'
 
-/** Reads the code and the patches of a lab as they are in a Git commit. Throws a {@link UsageError}. */
+/** Reads the code and the patches of a lab from a Git commit. Throws a {@link UsageError}. */
 export function readCommittedLab(folder: string, commit: string): LabFileMap {
   const fail = (reason: string): never => {
     throw new UsageError(

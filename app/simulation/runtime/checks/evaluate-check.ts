@@ -161,7 +161,7 @@ function copyWitness(witness: Witness, lastEvent: number): CheckResult['witness'
 
 const maxTexts = 20
 
-/** A check can take a key from an answer's payload, so anything but a string or a number is ignored. */
+/** A key can come from an answer's payload, so anything but a string or a number is ignored. */
 function copyTexts(texts: unknown): string[] {
   const isUsable = (text: unknown) =>
     (typeof text === 'string' && text !== '') || Number.isFinite(text)
