@@ -9,6 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 export interface Order {
   id: string
   item: string
@@ -76,7 +78,7 @@ function findWrongTotal(
       if (actual >= min && actual <= max) continue
       const expected = actual > max ? `at most ${max}` : `at least ${min}`
       const because = `the report has \`${field}\` = ${actual} for ${item}; expected ${expected}`
-      return { event: report.endEvent, because }
+      return { event: report.endEvent, because, subject: item, highlights: [actual, field, max] }
     }
   }
   return undefined
@@ -184,10 +186,18 @@ export default [
         if (outcome !== 'ok') return []
         const { id, item, amount } = payload
         if (result?.id !== id)
-          return { event, because: `the response has the ID ${result?.id}; expected ${id}` }
+          return {
+            event,
+            because: `the response has the ID ${result?.id}; expected ${id}`,
+            subject: result?.id,
+          }
         const stored = listOrders(run).find((order) => order.id === id)
         if (stored?.item === item && stored?.amount === amount) return []
-        return { event, because: `${id} has no matching row; expected a ${item} for ${amount}` }
+        return {
+          event,
+          because: `${id} has no matching row; expected a ${item} for ${amount}`,
+          subject: [id, item],
+        }
       }),
     { id: 'confirmed-orders-stored', role: 'invariant' },
   ),

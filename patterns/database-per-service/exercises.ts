@@ -98,7 +98,12 @@ function findContractViolations(run: Run): Witness[] {
   if (['crash', 'duplicate', 'partition'].some((kind) => run.events(kind).length > 0)) return []
   const expected = run.calls('checkout', 'buy').length
   if (events.length === expected) return []
-  return [{ because: `${events.length} events were published; expected ${expected}` }]
+  return [
+    {
+      because: `${events.length} events were published; expected ${expected}`,
+      requirement: 'published-once',
+    },
+  ]
 }
 
 const publicFields = ['id', 'item', 'amount']
@@ -108,12 +113,18 @@ function findLeakedColumn(run: Run): Witness[] {
     const fields = Object.keys(payload ?? {})
     const missing = publicFields.find((field) => !fields.includes(field))
     if (missing)
-      return { event, because: `the event lacks \`${missing}\`, which the reports service reads` }
+      return {
+        event,
+        because: `the event lacks \`${missing}\`, which the reports service reads`,
+        requirement: 'required-fields',
+      }
     const extra = fields.find((field) => !publicFields.includes(field))
     if (extra === undefined) return []
     return {
       event,
       because: `the event has the private field \`${extra}\`; expected only id, item, and amount`,
+      requirement: 'no-private-fields',
+      highlights: [extra],
     }
   })
 }
@@ -127,10 +138,10 @@ export default [
     task: "Checkout's event copies the renamed row, so the reports service cannot count new orders. Change `event` in `checkout.ts`.",
     checklist: [
       {
+        id: 'required-fields',
         text: 'The event has the fields that the reports service reads.',
-        told: ['the event lacks'],
       },
-      { text: 'It has no other fields.', told: ['the private field'] },
+      { id: 'no-private-fields', text: 'It has no other fields.' },
     ],
     hint: 'The names in the event do not have to match the columns of the table.',
     success: 'The event is now a small contract that does not depend on the table.',
@@ -293,8 +304,8 @@ export default [
     ],
     constraints: [
       {
+        id: 'published-once',
         text: 'Without a fault, each order is published only once.',
-        told: ['events were published'],
       },
     ],
     success: 'The contract now has both names, so each consumer can migrate when it is ready.',

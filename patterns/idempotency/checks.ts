@@ -8,6 +8,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 /** One operation, with all the requests that clients sent for it. */
 export interface TopUp {
   /** The form ID or the partner's key. */
@@ -141,10 +143,20 @@ export function findDuplicateCredits(run: Run): Witness[] {
       const because =
         describe(first.result.balance, sumSubmitted(first.endEvent)) +
         describeRepeats(run, topUps, first)
-      return { event: findResponseEvent(run, first), because }
+      return {
+        event: findResponseEvent(run, first),
+        because,
+        requirement: 'credited-once',
+        subject: [topUps.find((it) => it.requests.includes(first))?.id, account],
+      }
     }
     const last = requests.at(-1)
-    return { event: last && findResponseEvent(run, last), because: describe(balance, submitted) }
+    return {
+      event: last && findResponseEvent(run, last),
+      because: describe(balance, submitted),
+      requirement: 'credited-once',
+      subject: account,
+    }
   })
   return sortByEvent(witnesses)
 }
@@ -162,7 +174,11 @@ export function findMissingCredits(run: Run): Witness[] {
       confirmed += request.payload.amount
       highest = Math.min(balance, Math.max(highest, request.result?.balance || 0))
       if (highest < confirmed)
-        return { event: findResponseEvent(run, request), because: describe(highest, confirmed) }
+        return {
+          event: findResponseEvent(run, request),
+          because: describe(highest, confirmed),
+          subject: account,
+        }
     }
     return []
   })
@@ -177,6 +193,8 @@ export function findAcceptedConflicts(run: Run): Witness[] {
       .map(({ endEvent, payload }) => ({
         event: endEvent,
         because: `${describeTopUp(topUp)} was confirmed for both ${getAmount(topUp)} and ${payload.amount}; expected an error for one amount`,
+        requirement: ['invalid-form-fails', 'reused-key-rejected'],
+        subject: [topUp.id, topUp.account],
       })),
   )
 }
@@ -188,6 +206,7 @@ export function findAcceptedInvalidRequests(run: Run): Witness[] {
     .map((request) => ({
       event: request.endEvent,
       because: `${describeRequest(request)} was confirmed; expected an error`,
+      requirement: 'invalid-form-fails',
     }))
 }
 
@@ -215,6 +234,7 @@ export function findChangedResponses(run: Run): Witness[] {
       .map((duplicate) => ({
         event: duplicate.endEvent,
         because: `a duplicate of ${describeTopUp(topUp)} received ${describeResponse(duplicate)}; expected the original response ${describeResponse(original!)}`,
+        subject: [topUp.id, topUp.account],
       }))
   })
 }
@@ -270,6 +290,7 @@ export function findFailedRequests(run: Run): Witness[] {
   return failed.map(({ event, endEvent, payload, error }) => ({
     event: Math.max(event, endEvent),
     because: `a valid top-up for ${payload.account} failed (${error ?? 'no response'}), and the number of failures is ${failed.length}; expected 0`,
+    subject: payload.account,
   }))
 }
 

@@ -80,7 +80,7 @@ function findLateExpiry(run: Run): Witness[] {
       const ageMs = Math.round(sentMs - topUp.requests[0]!.sentMs)
       if (ageMs <= limitMs) return []
       const because = `${describeTopUp(topUp)} was replayed after ${ageMs} ms; expected a new top-up after ${limitMs} ms`
-      return { event: endEvent, because }
+      return { event: endEvent, because, requirement: 'expired-key-is-new' }
     }),
   )
 }
@@ -90,13 +90,13 @@ function findCleanupProblems(run: Run): Witness[] {
   const [keys, statements] = [countKeys(run), countStatements(run)]
   if (keys > 0) {
     const because = `the final number of keys is ${keys}; expected 0, because every key expired at least 2 s before the end. Nothing deleted these keys after they expired`
-    problems.push({ because })
+    problems.push({ because, requirement: 'keys-deleted' })
   }
   if (hasFaults(run)) return problems
   problems.push(...findLateExpiry(run))
   if (run.knobs.retentionMs === 2_000 && statements > limits.statements) {
     const because = `the number of SQL statements is ${statements}; expected at most ${limits.statements}`
-    problems.push({ because })
+    problems.push({ because, requirement: 'few-statements' })
   }
   return problems
 }
@@ -139,6 +139,7 @@ function findCancellationProblems(run: Run): Witness[] {
     return {
       event: Math.max(cancellation.endEvent, reply?.event ?? 0),
       because: `${name} was reported as canceled, but the balance is ${balance}; expected at most ${limit}. Its request arrived ${order} the cancellation`,
+      subject: [topUp.id, topUp.account],
     }
   })
 }
@@ -210,8 +211,8 @@ export default [
         checks: ['whoever-asks-again-answered'],
       },
       {
+        id: 'invalid-form-fails',
         text: 'A form fails if its amount is invalid or if it is resubmitted with another amount.',
-        told: ['was confirmed'],
       },
       'These rules hold for as long as the account service retains a key.',
     ],
@@ -308,8 +309,8 @@ export default [
     checklist: [
       { text: 'The same key for another account is a new top-up.' },
       {
+        id: 'reused-key-rejected',
         text: 'If an account reuses a key with another amount, the service throws `RejectedError` and credits nothing, even for concurrent requests and after a crash.',
-        told: ['was confirmed for both'],
       },
       {
         text: 'A duplicate with the original amount receives the original `{ balance }`.',
@@ -356,18 +357,18 @@ export default [
     title: 'Delete expired keys',
     task: "The `idempotency_keys` table grows forever. Change `account.ts` so that a key expires `knob('retentionMs')` after its first use.",
     checklist: [
-      { text: 'Until a key expires, requests behave as they do now.', told: ['credited twice'] },
+      { id: 'credited-once', text: 'Until a key expires, requests behave as they do now.' },
       {
+        id: 'expired-key-is-new',
         text: 'In a run without faults, a request that arrives 1.5 s or more after its key expired is a new top-up, whatever its amount.',
-        told: ['was replayed after'],
       },
       {
+        id: 'keys-deleted',
         text: 'The table is empty at the end, even if the service crashes or the database is unavailable for about 1 s.',
-        told: ['the final number of keys'],
       },
       {
+        id: 'few-statements',
         text: 'With a retention period of 2 s, a run without faults uses at most 130 SQL statements, including `begin` and `commit`.',
-        told: ['the number of SQL statements'],
       },
     ],
     constraints: [

@@ -10,6 +10,8 @@ import {
   type Witness,
 } from 'orrery'
 
+export const explicitSubjects = true
+
 interface Order {
   id: string
   item: string
@@ -65,6 +67,7 @@ function findUnpublishedOrders(run: Run): Witness[] {
     .map(({ id }) => ({
       event: findStoreEvent(run, id),
       because: `${id} is stored, but 0 events were published for it; expected at least 1`,
+      subject: id,
     }))
 }
 
@@ -76,10 +79,19 @@ export function findIncorrectEvents(run: Run, topic: string): Witness[] {
     const expected = describeOrder(findRequest(run, payload?.id)?.payload)
     const subject = `${topic} for ${payload?.id ?? 'an order without an ID'}`
     if (actual !== expected)
-      return { event, because: `${subject} contains ${actual}; expected ${expected}` }
+      return {
+        event,
+        because: `${subject} contains ${actual}; expected ${expected}`,
+        requirement: 'payload',
+      }
     const firstId = events.find((other) => other.payload?.id === payload?.id)?.id
     if (id === firstId) return []
-    return { event, because: `${subject} was repeated with message ID ${id}; expected ${firstId}` }
+    return {
+      event,
+      because: `${subject} was repeated with message ID ${id}; expected ${firstId}`,
+      requirement: 'message-id',
+      subject: id,
+    }
   })
 }
 
@@ -94,7 +106,7 @@ export function findOvertakingEvents(run: Run): Witness[] {
     })?.payload.id
     if (earlier === undefined) return []
     const because = `${payload.id} was published before ${earlier}; expected the older order first`
-    return { event, because }
+    return { event, because, requirement: 'oldest-first', subject: payload.id }
   })
 }
 
@@ -127,6 +139,7 @@ export default [
         .map(({ event, payload }) => ({
           event,
           because: `${payload?.id} was published, but orders has 0 rows for it; expected 1`,
+          subject: payload?.id,
         }))
     },
     { id: 'every-announced-order-stored', role: 'invariant' },
@@ -151,7 +164,7 @@ export default [
   always(
     'no order is shipped twice',
     sql`
-      select max(m.event) as event,
+      select max(m.event) as event, s.order_id as subject,
         s.order_id || ' has ' || count(distinct s.id) || ' shipments; expected 1' as because
       from shipments s
         left join messages m on m.kind = 'delivery' and m.service = 'shipping'
@@ -192,13 +205,18 @@ export default [
         const { id } = payload
         if (result?.accepted !== id) {
           const response = JSON.stringify(result) ?? 'empty'
-          return { event, because: `the response was ${response}; expected {"accepted":"${id}"}` }
+          return {
+            event,
+            because: `the response was ${response}; expected {"accepted":"${id}"}`,
+            subject: id,
+          }
         }
         const [actual, expected] = [describeOrder(stored.get(id)), describeOrder(payload)]
         if (actual === expected) return []
         return {
           event,
           because: `${id} was accepted, but orders has ${actual}; expected ${expected}`,
+          subject: id,
         }
       })
     },
@@ -219,7 +237,10 @@ export default [
         const actual = describeOrder(shipment)
         const expected = describeOrder(findRequest(run, shipment.id)?.payload)
         if (actual === expected) return []
-        return { because: `the shipment of ${shipment.id} has ${actual}; expected ${expected}` }
+        return {
+          because: `the shipment of ${shipment.id} has ${actual}; expected ${expected}`,
+          subject: shipment.id,
+        }
       })
       const wrongStock = stockedItems.flatMap((item) => {
         const actual = run.table('shipping', 'stock').find((row) => row.item === item)?.on_shelf
@@ -241,6 +262,7 @@ export default [
       return failed.map(({ event, payload }) => ({
         event,
         because: `${payload.id} failed, and the number of failures is ${failed.length}; expected 0`,
+        subject: payload.id,
       }))
     },
     { id: 'valid-orders-succeed', role: 'performance' },
