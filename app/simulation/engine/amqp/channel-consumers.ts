@@ -77,8 +77,13 @@ export class ChannelConsumers {
         : [deliveryTag],
     )
     if (method.name === 'basic.ack') broker.core.finish(deliveries)
-    else if (method.requeue) broker.core.requeueAll(deliveries, 'its consumer rejected it')
-    else {
+    else if (method.requeue) {
+      // RabbitMQ returns the messages of each consumer separately, and dispatches in between.
+      for (const consumer of new Set(deliveries.map((it) => it.consumer))) {
+        const own = deliveries.filter((it) => it.consumer === consumer)
+        broker.core.requeueAll(own, 'its consumer rejected it')
+      }
+    } else {
       for (const it of deliveries) rules.deadLetter(it.queue, it.message, 'rejected', it)
       broker.core.finish(deliveries)
     }
