@@ -18,7 +18,7 @@ export interface AmqpLab {
   readonly spec?: Partial<RunSpec>
 }
 
-export function createAmqpSpec(lab: AmqpLab): RunSpec {
+function createAmqpSpec(lab: AmqpLab): RunSpec {
   // On threads, the services need real time to start before the load does.
   const startMs = lab.spec?.host === 'threads' ? 3_000 : 100
   const { services, calls = 3, endMs = startMs + 1_400, faults = '' } = lab
