@@ -6,7 +6,9 @@
 import { describeCodeChanges } from '../../app/model/lab/code-changes.ts'
 import { listKnobNames, replaceKnobAliases } from '../../app/model/lab/knob-names.ts'
 import {
+  getSimulatedServiceFile,
   isModuleFile,
+  isSimulationFile,
   type LabFileMap,
   listVariantNames,
   resolveVariantFiles,
@@ -177,6 +179,16 @@ const processClockOriginVersion = 4
 /** A revision that was written for an earlier simulation can exceed the connection limit. */
 const connectionLimitVersion = 4
 
+/** Returns a service file for each declared service whose code is in `simulation/`. */
+function createSimulatedServiceEntries({ spec }: LabDefinition, files: LabFileMap): LabFileMap {
+  const entries = Object.entries(spec.services).flatMap(([name, { component }]) => {
+    const module = getSimulatedServiceFile(name)
+    const isSimulated = module in files && !(`${name}.ts` in files) && component === undefined
+    return isSimulated ? [[`${name}.ts`, `import './${module}'`]] : []
+  })
+  return Object.fromEntries(entries)
+}
+
 /** Builds everything that a run needs except for its databases. */
 export function buildRunInputs(
   realm: SimulationRealm,
@@ -194,14 +206,19 @@ export function buildRunInputs(
   }
   // The stepper skips the users and the external services of a challenge.
   const isJudged = Object.keys(files).some((file) => file.startsWith('challenge/judge/'))
+  const entries = createSimulatedServiceEntries(definition, files)
+  const code = { ...files, ...entries }
   const hasProbes = (file: string): boolean =>
-    isStepped && !(isJudged && file.startsWith('challenge/'))
+    isStepped &&
+    !isSimulationFile(file) &&
+    !(file in entries) &&
+    !(isJudged && file.startsWith('challenge/'))
   const services: Record<string, CompiledModule> = {}
-  for (const file of Object.keys(files)) {
+  for (const file of Object.keys(code)) {
     const name = file.replace(/\.ts$/, '')
     const service = definition.spec.services[name.replace(/@.*/, '')]
     if (service === undefined) continue
-    const compiled = compileProgram(realm, file, files, service.meter !== undefined, hasProbes)
+    const compiled = compileProgram(realm, file, code, service.meter !== undefined, hasProbes)
     if (!compiled.ok) return compiled.problem
     services[name] = compiled.module
   }

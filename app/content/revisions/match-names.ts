@@ -2,6 +2,7 @@
 import { findKnob } from '../../model/lab/knob-names.ts'
 import {
   expandSharedFileName,
+  getSimulatedServiceFile,
   isModuleFile,
   type LabFileMap,
   listVariantNames,
@@ -13,6 +14,7 @@ import {
   parseDatabaseTarget,
   regionTargetPrefix,
 } from '../../model/trace/fault-target-names.ts'
+import { containsName, listDeclaredNames, usesName } from './declared-names.ts'
 import type { LabRevision } from './lab-revision.ts'
 
 type Names = readonly (string | null | undefined)[]
@@ -27,6 +29,8 @@ export interface RequestedNames {
   readonly files?: Names
   readonly services?: Names
   readonly faults?: readonly Fault[]
+  /** The parts of a SQL query that can name tables, columns, methods, topics, and metrics. */
+  readonly query?: string
 }
 
 export interface RevisionChoice<T> {
@@ -53,7 +57,7 @@ export async function chooseRevisionByNames<T extends LabRevision>(
 ): Promise<RevisionChoice<T>> {
   const first = candidates[0]!
   if (candidates.length === 1) return { chosen: first, missing: [] }
-  const requirements = listRequirements(names)
+  const requirements = [...listRequirements(names), ...listCodeRequirements(candidates, names)]
   const needsDescription = requirements.some((item) => 'inDescription' in item)
   const unmet: Requirement[][] = []
   for (const candidate of candidates) {
@@ -120,6 +124,22 @@ function listRequirements(names: RequestedNames): Requirement[] {
   ]
 }
 
+/** A rewritten lab can lack a name that a crash point or a query took from the released code. */
+function listCodeRequirements(
+  candidates: readonly LabRevision[],
+  { faults = [], query = '' }: RequestedNames,
+): Requirement[] {
+  const subjects = faults.flatMap((fault) =>
+    'when' in fault && 'point' in fault.when ? fault.when.point.replace(/^[^:]*:?/, '') : [],
+  )
+  const request = [query, ...subjects].join('\n')
+  if (request.trim() === '') return []
+  const declared = new Set(candidates.flatMap(({ files }) => listDeclaredNames(files)))
+  return [...declared]
+    .filter((name) => containsName(request, name))
+    .map((name) => ({ label: `name "${name}"`, inFiles: (lab) => usesName(lab, name) }))
+}
+
 function acceptsValue(
   { options, min, max }: LabDescription['knobs'][number],
   value: number | string,
@@ -150,6 +170,7 @@ function hasTarget(files: LabFileMap, target: string): boolean {
   const name = getServiceOfInstance(
     parseDatabaseTarget(target)?.replace(/-replica-\d+$/, '') ?? target,
   )
-  if (Object.hasOwn(files, `services/${name}.ts`)) return true
+  const paths = [`${name}.ts`, getSimulatedServiceFile(name)]
+  if (paths.some((path) => Object.hasOwn(files, `services/${path}`))) return true
   return ['from', 'database', 'name'].some((key) => definition.includes(`${key}: '${name}'`))
 }

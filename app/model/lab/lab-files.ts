@@ -51,6 +51,15 @@ const moduleFilePattern = new RegExp(
  * a subfolder, such as `lib/retry.ts`, that services can import.
  */
 export const isModuleFile = (name: string): boolean => moduleFilePattern.test(name)
+/**
+ * Matches test equipment, such as simulated users, sample data, and probes. The editor folds these
+ * modules away, and the stepper steps over them.
+ */
+export const isSimulationFile = (name: string): boolean => name.startsWith('simulation/')
+
+/** Returns the module that a service runs if it has no file of its own. */
+export const getSimulatedServiceFile = (service: string): string => `simulation/${service}.ts`
+
 /** Matches a service file or a module, given its path within the lab folder. */
 export const isServiceCode = (path: string): boolean =>
   isService(path) || (/^[a-z][a-z0-9-]*\//.test(path) && isModuleFile(stripTopFolder(path)))

@@ -2,7 +2,7 @@
 
 import type { LabContents } from '../../../app/contract/api.ts'
 import { toDesignFile } from '../../../app/design/challenge/design-workspace.ts'
-import { isModuleFile } from '../../../app/model/lab/lab-files.ts'
+import { getSimulatedServiceFile, isModuleFile } from '../../../app/model/lab/lab-files.ts'
 import { getNextLabRevision, isLabOpen, type LabState, labStore } from './lab.ts'
 import {
   getVariantFileText,
@@ -99,7 +99,9 @@ export function showServiceFile(service: string): void {
   const state = labStore.get()
   const own = `${service}.ts`
   showLabFile(
-    [own, toDesignFile(own), 'system.ts', 'lab.ts'].find((file) => canShowFile(state, file)) ?? own,
+    [own, getSimulatedServiceFile(service), toDesignFile(own), 'system.ts', 'lab.ts'].find((file) =>
+      canShowFile(state, file),
+    ) ?? own,
   )
 }
 

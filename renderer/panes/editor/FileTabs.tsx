@@ -1,8 +1,15 @@
 import type { LabContents } from '../../../app/contract/api.ts'
+import { isSimulationFile } from '../../../app/model/lab/lab-files.ts'
 import { runCommand } from '../../base/commands/command-registry.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
-import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../../base/controls/Menu.tsx'
+import {
+  Menu,
+  MenuHeading,
+  MenuItem,
+  MenuRadioGroup,
+  MenuSeparator,
+} from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showLabFile } from '../../base/store/displayed-code.ts'
 import { canEditCurrentFile } from '../../base/store/edit-code.ts'
@@ -63,9 +70,16 @@ function describeMarks({ change, isReadOnly, differs }: FileTab): string {
   return marks.filter(Boolean).join(', ')
 }
 
-/** The tabs of the lab's files. They scroll if they do not fit, and a menu lists all of them. */
+/**
+ * The tabs of the lab's files. They scroll if they do not fit, and a menu lists all files. Test
+ * equipment has a tab only while it is open, edited, or different from the compared variant.
+ */
 export function FileTabs({ state, contents }: { state: LabState; contents: LabContents }) {
-  const tabs = listFileTabs(state, contents)
+  const all = listFileTabs(state, contents)
+  const tabs = all.filter(
+    ({ file, change, differs }) =>
+      !isSimulationFile(file) || file === state.file || change !== null || differs,
+  )
   const selected = tabs.findIndex(({ file }) => file === state.file)
   const files = tabs.map(({ file }) => file)
   const listProps = useFileTabList(files, selected)
@@ -76,7 +90,7 @@ export function FileTabs({ state, contents }: { state: LabState; contents: LabCo
           <Tab key={tab.file} tab={tab} isSelected={index === selected} />
         ))}
       </div>
-      <FileMenu tabs={tabs} state={state} />
+      <FileMenu tabs={all} state={state} />
     </div>
   )
 }
@@ -114,12 +128,20 @@ function FileMenu({ tabs, state }: { tabs: readonly FileTab[]; state: LabState }
       </>
     ),
   }))
+  const equipment = options.filter(({ value }) => isSimulationFile(value))
+  const others = options.filter((option) => !equipment.includes(option))
   return (
     <Menu
       align="end"
       trigger={<IconButton icon="down" size={14} label={t('editor.file', { file: state.file })} />}
     >
-      <MenuRadioGroup value={state.file} onChange={showLabFile} options={options} />
+      <MenuRadioGroup value={state.file} onChange={showLabFile} options={others} />
+      {equipment.length > 0 && (
+        <>
+          <MenuHeading>{t('editor.testEquipment')}</MenuHeading>
+          <MenuRadioGroup value={state.file} onChange={showLabFile} options={equipment} />
+        </>
+      )}
       <MenuSeparator />
       <MenuItem disabled={isCodeLocked(state)} onSelect={() => runCommand('new-file')}>
         {t('editor.newFileMenuItem')}

@@ -1,7 +1,6 @@
 /** The `sql` command executes one run and then a SQL query against its tables. */
 
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
-import { listServiceFileNames, resolveVariantFiles } from '../../../app/model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import type { SqlQueryResult } from '../../../app/model/protocol/sql-query.ts'
 import { getServiceOfInstance } from '../../../app/model/trace/fault-target-names.ts'
@@ -34,10 +33,15 @@ const rewordingNote =
   'Messages are shown in standard wording. Conditions match the recorded text, which --json prints.'
 const timePattern = /^\d+(\.\d+)?ms$/
 
-/** Returns the exit code, which is also 1 if Postgres rejects the query. */
+/**
+ * Returns the exit code, which is also 1 if Postgres rejects the query. `names` selects the lab's
+ * revision. An identifier can be an alias or a table of the trace, so it counts only after
+ * PostgreSQL has reported it as missing.
+ */
 export async function executeSqlCommand(
   context: CliCommandContext,
   request: SqlRequest,
+  names: string = request.sql.match(/'[^']*'/g)?.join(' ') ?? '',
 ): Promise<number> {
   const { terminal } = context
   const { service, at } = request
@@ -46,10 +50,11 @@ export async function executeSqlCommand(
       `--at must be an event number (1204) or a virtual time (300ms), but it is "${at}".`,
     )
   }
-  const { spec, title } = await resolveCliRun(context, request.run, { services: [service] })
-  const services = listServiceFileNames(
-    resolveVariantFiles(spec.lab.files, spec.variant) ?? {},
-  ).map((file) => file.replace(/\.ts$/, ''))
+  const { spec, title, description } = await resolveCliRun(context, request.run, {
+    services: [service],
+    query: names,
+  })
+  const { services } = description
   if (service !== null && !services.includes(getServiceOfInstance(service))) {
     throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, services)}`)
   }
@@ -63,6 +68,13 @@ export async function executeSqlCommand(
   const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
+    const missing = /^(?:relation|column) (\S+) does not exist/.exec(message)?.[1]
+    if (missing !== undefined && !names.includes(missing)) {
+      const query = `${names} ${missing}`
+      const other = await resolveCliRun(context, request.run, { services: [service], query })
+      if (other.spec.lab.revision !== spec.lab.revision)
+        return executeSqlCommand(context, request, query)
+    }
     const position = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
     terminal.printError(terminal.style('red', `${message}${position}`))
     return 1
