@@ -10,7 +10,8 @@ import {
   scenario,
 } from 'orrery'
 
-type Schedule = [atMs: number, payload: object][]
+type TopUp = { form?: string; key?: string; account: string; amount: number }
+type Schedule = [atMs: number, topUp: TopUp][]
 
 const accounts = ['ada', 'bob', 'cyd']
 
@@ -21,38 +22,34 @@ const endAfter = (count: number) => (knobs: Knobs) =>
 
 const drawAmount = (chance: Chance): number => 10 * chance.integer(5, 30)
 
-/** Returns an amount that is too small, one that is not an integer, and one that is too large. */
-const drawInvalidAmounts = (chance: Chance): number[] => [
-  -drawAmount(chance),
-  drawAmount(chance) + 0.5,
-  1_000_001,
-]
-
 /** Creates a load of `count` different forms. The amounts are random unless you pass one. */
 function submitForms(count: number, amount?: number) {
   return (knobs: Knobs, scenarioChance: Chance): Load[] => [
     constant({
       from: 'customers',
       to: 'app',
-      method: 'topUp',
+      method: 'POST /top-ups',
       rate: knobs.rate,
       count,
       startMs: scenarioChance.integer(500, 600),
-      payload: (_n, chance) => ({
-        form: chance.id('form'),
-        account: chance.pick(accounts),
-        amount: amount ?? drawAmount(chance),
+      http: (_n, chance) => ({
+        json: {
+          form: chance.id('form'),
+          account: chance.pick(accounts),
+          amount: amount ?? drawAmount(chance),
+        },
       }),
     }),
   ]
 }
 
-/** Sends each payload at its time. Customers call the app, and the partner calls `account`. */
+/** Sends each top-up at its time. Customers call the app, and the partner calls `account`. */
 function send(from: 'customers' | 'partner', schedule: Schedule): Load[] {
   const to = from === 'customers' ? 'app' : 'account'
-  return schedule.map(([startMs, payload]) =>
-    burst({ from, to, method: 'topUp', size: 1, startMs, payload: () => payload }),
-  )
+  return schedule.map(([startMs, { key, ...json }]) => {
+    const headers: Record<string, string> = key === undefined ? {} : { 'idempotency-key': key }
+    return burst({ from, to, method: 'POST /top-ups', size: 1, startMs, http: { headers, json } })
+  })
 }
 
 const drawPartnerTopUp = (chance: Chance, account = chance.pick(accounts)) => ({
@@ -157,28 +154,22 @@ export default lab({
         burst({
           from: 'customers',
           to: 'app',
-          method: 'topUp',
+          method: 'POST /top-ups',
           size: 2,
           everyMs: 400,
           count: 6,
           startMs: scenarioChance.integer(500, 600),
-          payload: (_n, chance) => ({ form: chance.id('form'), account: 'ada', amount: 100 }),
+          http: (_n, chance) => ({
+            json: { form: chance.id('form'), account: 'ada', amount: 100 },
+          }),
         }),
       ],
       variant: 'fixed-number',
     }),
-    silence: scenario({
-      title: 'Four lost responses in a row',
-      about:
-        'The network drops the first four responses to one top-up. Watch how long after the first attempt the last one arrives.',
-      endMs: endAfter(1),
-      load: submitForms(1),
-      faults: [1, 2, 3, 4].map((nth) => drop('account', 'app', nth)),
-    }),
     'tapped-twice': scenario({
       title: 'Resubmitted forms',
       about:
-        'Customers submit some forms again, either immediately or seconds later. Two different forms have the same amount, two accounts use the same form ID, and the last four submissions are invalid.',
+        'Customers submit some forms again, either immediately or seconds later. Two different forms have the same amount, and two accounts use the same form ID.',
       endMs: (knobs) => 3_600 + drainMs(knobs),
       load: (_knobs, chance) => {
         const first = { form: chance.id('form'), account: 'ada', amount: drawAmount(chance) }
@@ -195,32 +186,8 @@ export default lab({
           [2_000, sameId],
           [3_200, first],
           [3_300, sameAmount],
-          [3_400, { ...first, amount: first.amount + 50 }],
-          ...drawInvalidAmounts(chance).map((amount, index): Schedule[number] => [
-            3_500 + 20 * index,
-            { form: chance.id('form'), account: 'cyd', amount },
-          ]),
         ])
       },
-    }),
-    'late-resubmission': scenario({
-      title: 'Forms resubmitted after 25 s',
-      about:
-        'Two customers each submit a form and submit it again 25 s later. Lower the retention period to see when the forms are credited again.',
-      endMs: (knobs) => 61_000 + drainMs(knobs),
-      load: (_knobs, chance) =>
-        [500, 35_500].flatMap((earliestMs, index) => {
-          const atMs = earliestMs + chance.integer(0, 100)
-          const form = {
-            form: chance.id('form'),
-            account: accounts[index],
-            amount: drawAmount(chance),
-          }
-          return send('customers', [
-            [atMs, form],
-            [atMs + 25_000, form],
-          ])
-        }),
     }),
     'reused-key': scenario({
       title: 'Reused keys',
@@ -238,49 +205,31 @@ export default lab({
           [800, otherAccount],
           [900, second],
           [900, { ...second, amount: second.amount + 10 }],
-          [1_500, { ...first, amount: first.amount - chance.integer(1, 9) }],
-          [1_600, { ...first, amount: first.amount + 600 }],
           [1_700, first],
           [1_800, otherAccount],
           [1_900, drawPartnerTopUp(chance, 'unknown')],
           [1_920, { ...drawPartnerTopUp(chance), key: '' }],
-          ...[0, ...drawInvalidAmounts(chance)].map((amount, index): Schedule[number] => [
-            1_940 + 20 * index,
-            { ...drawPartnerTopUp(chance), amount },
-          ]),
+          [1_940, { ...drawPartnerTopUp(chance), amount: -50 }],
         ])
       },
     }),
     'late-retry': scenario({
       title: 'Retries before and after key expiry',
       about:
-        'A partner retries six top-ups shortly before their keys expire, and uses four of the keys again after they have expired. Watch which requests are credited.',
+        'A partner retries a top-up shortly before its key expires, and again after the key has been deleted. Watch which retry is credited.',
       knobs: { retentionMs: 2_000 },
-      endMs: (knobs) => 5_800 + 2 * knobs.retentionMs,
-      load: (knobs, chance) =>
-        [0, 1, 2, 3, 4, 5].flatMap((index) => {
-          const topUp = drawPartnerTopUp(chance)
-          const atMs = 400 + 330 * index + chance.integer(0, 200)
-          const expiresAtMs = atMs + knobs.retentionMs
-          const schedule: Schedule = [
-            [atMs, topUp],
-            [expiresAtMs - 50, topUp],
-          ]
-          if (index === 0 || index === 2) schedule.push([expiresAtMs + 1_550, topUp])
-          // If the first of these requests is a new top-up, the second is its duplicate.
-          if (index === 1) schedule.push([expiresAtMs + 30, topUp], [expiresAtMs + 80, topUp])
-          if (index === 4)
-            schedule.push([expiresAtMs + 1_550, { ...topUp, amount: topUp.amount + 10 }])
-          return send('partner', schedule)
-        }),
+      endMs: (knobs) => 3_500 + knobs.retentionMs,
+      load: (knobs, chance) => {
+        const topUp = drawPartnerTopUp(chance)
+        return send('partner', [
+          [500, topUp],
+          [400 + knobs.retentionMs, topUp],
+          [2_000 + knobs.retentionMs, topUp],
+        ])
+      },
     }),
   },
   charts: [
-    {
-      title: 'Total submitted and credited',
-      unit: 'credits',
-      series: ['app.submitted', 'account.credited'],
-    },
     { title: 'Retries and replays', unit: '1/s', series: ['app.retries', 'account.replays'] },
   ],
 })

@@ -10,16 +10,18 @@ import type {
   ViewRun,
   ViewSpec,
 } from 'orrery'
-import { getAmount, listTopUps } from './checks.ts'
+import { getKey, listTopUps } from './checks.ts'
 
 /** Omits the refused connections that were retried, which would crowd out the other attempts. */
 function listAttempts(run: ViewRun): CallView[] {
-  const calls = run.calls('account').filter(({ method }) => method !== 'getBalance')
+  const calls = run.calls('account').filter(({ method }) => method !== 'GET /balance')
   const lastEvents = new Map(calls.map(({ request, event }) => [request, event]))
   return calls.filter(
     ({ outcome, request, event }) => outcome !== 'refused' || lastEvents.get(request) === event,
   )
 }
+
+const readRequest = (call: CallView) => ({ ...call.http?.request.json, key: getKey(call) })
 
 function shortenKey(key: unknown): string {
   const text = String(key ?? '')
@@ -39,7 +41,9 @@ function createAttemptFinder(run: ViewRun) {
 /** Returns a function that identifies the top-up of an attempt by its first request. */
 function createTopUpFinder(run: ViewRun) {
   const pairs = listTopUps(run).flatMap((topUp) =>
-    topUp.requests.map(({ request }) => [request, topUp.requests[0]!.request] as const),
+    topUp.submissions.map(
+      ({ call }) => [call.request, topUp.submissions[0]!.call.request] as const,
+    ),
   )
   const topUps = new Map(pairs)
   return ({ request }: CallView) => topUps.get(request) ?? request
@@ -53,12 +57,13 @@ function listEntries(run: ViewRun): TapeEntry[] {
   const visits = new Map(run.visits('account').map((visit) => [visit.call.event, visit]))
   const seen = new Set<unknown>()
   return listAttempts(run).map((call) => {
-    const { key, account, amount, balance } = call.payload ?? {}
+    const { key, account, amount, balance } = readRequest(call)
     const operation = findTopUp(call)
     const isRepeat = seen.has(operation)
-    const subject = call.method === 'cancel' ? 'cancel' : seen.has(call.request) ? 'retry' : account
+    const subject =
+      call.method === 'POST /cancellations' ? 'cancel' : seen.has(call.request) ? 'retry' : account
     seen.add(operation).add(call.request)
-    const change = call.method === 'setBalance' ? `= ${balance}` : `+${amount}`.replace('+-', '−')
+    const change = call.method === 'PUT /balance' ? `= ${balance}` : `+${amount}`.replace('+-', '−')
     return {
       event: call.event,
       title: `${subject} ${change}`,
@@ -116,7 +121,7 @@ function listKeys(run: ViewRun, credits: readonly Credit[]): TapeRow[] {
   const matches = run.visits('account').flatMap(({ call, endEvent }) => {
     if (endEvent === undefined || credits.some((credit) => credit.call.event === call.event))
       return []
-    const { key, account } = call.payload ?? {}
+    const { key, account } = readRequest(call)
     const found = stored.findLast(
       ({ row, record }) =>
         record.event < endEvent && row.key === key && (row.account ?? account) === account,
@@ -140,9 +145,10 @@ function listTotals(run: ViewRun, credits: readonly Credit[]): TapeTotal[] {
   const unchanged = run.visits('account').flatMap(({ call, endEvent: event }) => {
     if (event === undefined || changed.some(({ entry }) => entry === call.event)) return []
     const earlier = credits.filter((credit) => credit.event < event)
-    const total = earlier.findLast(({ account }) => account === call.payload?.account)?.total ?? 0
+    const total =
+      earlier.findLast(({ account }) => account === readRequest(call).account)?.total ?? 0
     const isFailure =
-      call.result?.balance !== undefined &&
+      call.http?.response?.json?.balance !== undefined &&
       !earlier.some(({ operation }) => operation === findTopUp(call))
     const note = isFailure ? 'credit missing' : 'unchanged'
     return { event, entry: call.event, total, change: 0, note, isFailure }
@@ -150,14 +156,12 @@ function listTotals(run: ViewRun, credits: readonly Credit[]): TapeTotal[] {
   return [...changed, ...unchanged]
 }
 
-function describeOutcome(run: ViewRun, { event, outcome, result }: CallView) {
-  if (outcome === 'ok') return { text: result === null ? 'canceled' : `balance ${result?.balance}` }
-  if (outcome === 'timeout') return { text: 'timeout', isFailure: true }
-  if (outcome !== 'failed') return { text: 'disconnected', isFailure: true }
-  const isRejection = run
-    .events('fail')
-    .some(({ value, payload }) => value === event && payload?.name === 'RejectedError')
-  return isRejection ? { text: 'rejected' } : { text: 'error', isFailure: true }
+function describeOutcome({ outcome, http }: CallView) {
+  if (http?.status === undefined)
+    return { text: outcome === 'timeout' ? 'timeout' : 'disconnected', isFailure: true }
+  const { balance, canceled } = http.response?.json ?? {}
+  if (http.status >= 400) return { text: `status ${http.status}`, isFailure: http.status >= 500 }
+  return { text: canceled ? 'canceled' : `balance ${balance}` }
 }
 
 function listReplies(run: ViewRun): TapeReply[] {
@@ -168,14 +172,14 @@ function listReplies(run: ViewRun): TapeReply[] {
       event: call.endEvent,
       entry: call.event,
       lossEvent: findLoss(run, ends.get(call.event)),
-      ...describeOutcome(run, call),
+      ...describeOutcome(call),
     }))
 }
 
 function listSummaries(run: ViewRun, credits: readonly Credit[]): TapeSummary[] {
   const submissions = listTopUps(run).map((topUp) => ({
-    event: topUp.requests[0]!.event,
-    amount: getAmount(topUp),
+    event: topUp.submissions[0]!.call.event,
+    amount: topUp.amount,
   }))
   let [submitted, credited] = [0, 0]
   return [{ event: 0, amount: 0 }, ...submissions, ...credits]

@@ -21,12 +21,12 @@ test('opens a data folder from release 84fae8aa without changing it', async () =
   expect(retry.ownNote).toBe(stored['notes/retry.md'])
 
   const warmUp = 'one-key-per-top-up'
-  const { summary, exerciseCode } = await call('openLab', { lab: 'idempotency' })
+  const { summary, exerciseCode } = await call('openLab', { lab: 'idempotency', revision: 3 })
   expect(summary.solved).toEqual([warmUp])
   expect(exerciseCode?.find(({ exercise }) => exercise === warmUp)?.edits).toEqual(
     samples.listFiles(`answers/idempotency@3/${warmUp}`),
   )
-  const { results } = await call('exerciseResults', { lab: 'idempotency' })
+  const { results } = await call('exerciseResults', { lab: 'idempotency', revision: 3 })
   expect(results).toEqual(samples.parseLines('results.jsonl'))
 
   const { reviews } = await call('study', {})

@@ -20,7 +20,7 @@ test('applies a suggested edit and switches between the two runs', async ({ orre
   await page.getByRole('button', { name: /^Apply to line/ }).click()
   await panes.expectCode('// if (claim.rowCount')
   await expect(outcome).toContainText('Now fails:', { timeout: 60_000 })
-  await expect(outcome.getByRole('row', { name: /account.credited/ })).toHaveText(/180\s*280/)
+  await expect(outcome.getByRole('row', { name: /account.replays/ })).toHaveText(/1\s*0/)
   await expect(page.locator('.view-line', { hasText: /\/\/\sif\s\(claim/ })).toBeInViewport()
   await outcome.getByRole('button', { name: 'Original' }).click()
   await expect(caption).not.toContainText(/your code/i)

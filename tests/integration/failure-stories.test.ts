@@ -92,12 +92,6 @@ test.each([
     /accounting#1 is paused(.*broker → accounting#1){3}/s,
   ],
   [
-    'idempotency',
-    'another-amount',
-    'Keep the amounts in memory',
-    /^(?!.*(ada|cyd)).*'bob', amount: 100.*crashes.*amount: 98/s,
-  ],
-  [
     'distributed-data-consistency',
     'backfill',
     'Assume the initial numbers',

@@ -234,7 +234,7 @@ test('grades hand-in files without options', { timeout }, async () => {
 })
 
 test('does not pass an answer whose race tests could not run', { timeout }, async () => {
-  await writeSolution('idempotency', 'another-amount', 'races/student')
-  const grades = await grade('races', {}, ['--lab', 'idempotency', '--exercise', 'reused-keys'])
+  await writeSolution('idempotency', 'store-key-atomically', 'races/student')
+  const grades = await grade('races', {}, ['--lab', 'idempotency', '--exercise', 'store-key-atomically'])
   expect(grades.student).toMatch(/^ungraded .*PostgreSQL/)
 })

@@ -23,7 +23,7 @@ test.each([
     'store-key-atomically',
     'await credit(',
     'credit(',
-    /Warnings account.ts:\d+: .*`response` is a promise/,
+    /Warnings account.ts:\d+: .*`result` is a promise/,
   ],
   [
     'response-time',

@@ -47,7 +47,7 @@ const mistakes: readonly Mistake[] = [
     'idempotency/store-key-atomically/key-apart/account.ts',
     [
       'const claim =',
-      "const seen = await tx.query('select from idempotency_keys where account = $1 and key = $2', [account, key])\n",
+      "const seen = await client.query('select from idempotency_keys where account = $1 and key = $2', [account, key])\n",
     ],
     ['claim.rowCount === 0', 'seen.rowCount > 0'],
   ],

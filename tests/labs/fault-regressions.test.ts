@@ -26,13 +26,6 @@ const cases: readonly Case[] = [
     { kind: 'crash', target: 'database/replica#2', when: { atMs: 580 }, restartAfterMs: 300 },
   ],
   [
-    'idempotency',
-    'a replay that overtakes a delayed request',
-    'late-retry',
-    1,
-    { kind: 'delay', from: 'partner', to: 'account', nth: 9, byMs: 300 },
-  ],
-  [
     'object-store',
     'an outage that outlasts all retries',
     'log',

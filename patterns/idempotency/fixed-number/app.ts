@@ -1,20 +1,30 @@
-import { handle, metric, state } from 'orrery'
-import { callWithRetries } from './lib/retry.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { knob } from 'orrery'
+import { retry } from './lib/retry.ts'
 
-interface TopUpForm {
-  account: string
-  amount: number
-}
+const url = 'http://account:3000/balance'
+const app = new Hono()
 
-state.submitted = 0
-
-// The app sends no key. It computes the new balance itself, so
-// a retry of setBalance writes the same value again.
-handle('topUp', async ({ account, amount }: TopUpForm) => {
-  if (amount > 0) state.submitted += Number(amount)
-  metric.gauge('submitted', state.submitted)
-  const { balance } = await callWithRetries<{ balance: number }>('account', 'getBalance', {
-    account,
-  })
-  return callWithRetries('account', 'setBalance', { account, balance: balance + amount })
+// The app sends no key. It computes the new balance itself, so a
+// retry of the PUT request writes the same value again.
+app.post('/top-ups', async (c) => {
+  const { account, amount } = await c.req.json()
+  const current = await retry(() =>
+    fetch(`${url}?${new URLSearchParams({ account })}`, {
+      signal: AbortSignal.timeout(knob('timeoutMs')),
+    }),
+  )
+  if (current.status !== 200) return c.json(current.body, current.status)
+  const response = await retry(() =>
+    fetch(url, {
+      method: 'PUT',
+      headers: { 'Content-Type': 'application/json' },
+      body: JSON.stringify({ account, balance: current.body.balance + amount }),
+      signal: AbortSignal.timeout(knob('timeoutMs')),
+    }),
+  )
+  return c.json(response.body, response.status)
 })
+
+serve({ fetch: app.fetch, port: 3000 })

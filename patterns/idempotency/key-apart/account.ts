@@ -1,15 +1,11 @@
-import { db, every, handle, knob, log, metric } from 'orrery'
-import {
-  credit,
-  loadCreditedTotal,
-  parseTopUp,
-  RejectedError,
-  recordCredit,
-} from './lib/accounts.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db, knob, metric } from 'orrery'
+import { createAccounts, credit, readTopUp, reject, type TopUp } from './lib/accounts.ts'
+import { pool, transaction } from './lib/database.ts'
 
+await createAccounts()
 await db.migrate(`
-  create table accounts (id text primary key, balance bigint not null default 0);
-  insert into accounts (id) values ('ada'), ('bob'), ('cyd');
   create table idempotency_keys (
     account text not null,
     key text not null,
@@ -17,41 +13,44 @@ await db.migrate(`
     response jsonb,
     created_at timestamptz not null default now(),
     primary key (account, key)
-  );
-  create index on idempotency_keys (created_at);
-`)
-await loadCreditedTotal()
+  )`)
+
+const app = new Hono()
 
 // The handler looks up the key, commits the credit, and then
 // stores the key. The three steps are separate transactions.
-handle('topUp', async (payload: unknown) => {
-  const topUp = parseTopUp(payload)
+app.post('/top-ups', async (c) => {
+  const topUp = await readTopUp(c.req)
   const { account, key, amount } = topUp
-  const { rows } = await db.query(
-    'select amount, response from idempotency_keys where account = $1 and key = $2',
-    [account, key],
-  )
-  const [stored] = rows
-  if (stored) {
-    if (stored.amount !== amount)
-      throw new RejectedError(`The key ${key} was already used with another amount.`)
-    metric.count('replays')
-    return stored.response
-  }
-  const response = await db.transaction((tx) => credit(tx, topUp))
-  recordCredit(amount)
-  await db.query(
-    'insert into idempotency_keys (account, key, amount, response) values ($1, $2, $3, $4)',
+  const stored = await findResponse(topUp)
+  if (stored) return c.json(stored)
+  const response = await transaction((client) => credit(client, topUp))
+  await pool.query(
+    `insert into idempotency_keys (account, key, amount, response)
+     values ($1, $2, $3, $4)`,
     [account, key, amount, response],
   )
-  return response
+  return c.json(response)
 })
 
-async function deleteExpiredKeys(): Promise<void> {
-  await db.query(
-    `delete from idempotency_keys where created_at < now() - $1 * interval '1 millisecond'`,
-    [knob('retentionMs')],
+async function findResponse({ account, key, amount }: TopUp) {
+  const { rows } = await pool.query(
+    `select amount, response from idempotency_keys
+     where account = $1 and key = $2`,
+    [account, key],
   )
+  if (rows.length === 0) return undefined
+  if (rows[0].amount !== amount) throw reject(422, 'The key was used with another amount.')
+  metric.count('replays')
+  return rows[0].response
 }
 
-every(1_000, () => deleteExpiredKeys().catch((error) => log('Key cleanup failed:', error.message)))
+// A request whose key has been deleted counts as new, so keep
+// keys for much longer than clients retry. If the table is large,
+// index created_at and delete in batches.
+setInterval(() => {
+  const cutoff = new Date(Date.now() - knob('retentionMs'))
+  pool.query('delete from idempotency_keys where created_at < $1', [cutoff]).catch(console.error)
+}, 1_000)
+
+serve({ fetch: app.fetch, port: 3000 })

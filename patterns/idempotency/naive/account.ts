@@ -1,17 +1,18 @@
-import { db, handle } from 'orrery'
-import { credit, loadCreditedTotal, parseTopUp, recordCredit } from './lib/accounts.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { createAccounts, credit, readTopUp } from './lib/accounts.ts'
+import { transaction } from './lib/database.ts'
 
-await db.migrate(`
-  create table accounts (id text primary key, balance bigint not null default 0);
-  insert into accounts (id) values ('ada'), ('bob'), ('cyd');
-`)
-await loadCreditedTotal()
+await createAccounts()
+
+const app = new Hono()
 
 // The credit is atomic and durable, but the handler ignores the
 // key, so it cannot tell a retry from a new top-up.
-handle('topUp', async (payload: unknown) => {
-  const topUp = parseTopUp(payload)
-  const response = await db.transaction((tx) => credit(tx, topUp))
-  recordCredit(topUp.amount)
-  return response
+app.post('/top-ups', async (c) => {
+  const topUp = await readTopUp(c.req)
+  const response = await transaction((client) => credit(client, topUp))
+  return c.json(response)
 })
+
+serve({ fetch: app.fetch, port: 3000 })

@@ -1,21 +1,26 @@
-import { handle, metric, state } from 'orrery'
-import { callWithRetries } from './lib/retry.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { knob } from 'orrery'
+import { retry } from './lib/retry.ts'
 
-interface TopUpForm {
-  /** The ID that the customer's device gave this form. */
-  form: string
-  account: string
-  amount: number
-}
+const app = new Hono()
 
-state.submitted = 0
-
-handle('topUp', async ({ form, account, amount }: TopUpForm) => {
-  // The total includes forms that are submitted again.
-  if (amount > 0) state.submitted += Number(amount)
-  metric.gauge('submitted', state.submitted)
-  // [2] The form ID identifies the operation, so every retry and
-  // resubmission has the same key, even after the app restarts.
-  const key = form
-  return callWithRetries<{ balance: number }>('account', 'topUp', { key, account, amount })
+app.post('/top-ups', async (c) => {
+  // The customer's device gives each form an ID. Every retry and
+  // every resubmission of the form therefore has the same key.
+  const { form = '', account, amount } = await c.req.json()
+  const response = await retry(() =>
+    fetch('http://account:3000/top-ups', {
+      method: 'POST',
+      headers: {
+        'Content-Type': 'application/json',
+        'Idempotency-Key': form,
+      },
+      body: JSON.stringify({ account, amount }),
+      signal: AbortSignal.timeout(knob('timeoutMs')),
+    }),
+  )
+  return c.json(response.body, response.status)
 })
+
+serve({ fetch: app.fetch, port: 3000 })

@@ -1,52 +1,42 @@
-import { db, metric, type Queryable, state } from 'orrery'
+import type { HonoRequest } from 'hono'
+import { HTTPException } from 'hono/http-exception'
+import { db } from 'orrery'
+import type { PoolClient } from 'pg'
+import { sampleAccounts } from '../simulation/sample-data.ts'
 
 export interface TopUp {
   key: string
   account: string
-  /** A whole number of credits. */
   amount: number
 }
 
-export interface TopUpResponse {
-  /** The balance immediately after the top-up. */
-  balance: number
+export async function createAccounts(): Promise<void> {
+  await db.migrate('create table accounts (id text primary key, balance bigint not null)')
+  await db.migrate(sampleAccounts)
 }
 
-/** A permanent error, which callers must not retry. */
-export class RejectedError extends Error {
-  override name = 'RejectedError'
-}
+export const reject = (status: 400 | 404 | 409 | 422, error: string) =>
+  new HTTPException(status, { res: Response.json({ error }, { status }) })
 
-const isId = (value: unknown): value is string =>
-  typeof value === 'string' && /^[ -~]{1,255}$/.test(value)
-
-export function parseTopUp(payload: unknown): TopUp {
-  const { key, account, amount } = (payload ?? {}) as Record<string, unknown>
-  if (!isId(key) || !isId(account))
-    throw new RejectedError('The key and the account must be 1 to 255 printable ASCII characters.')
-  if (typeof amount !== 'number' || !Number.isInteger(amount) || amount < 1 || amount > 1_000_000)
-    throw new RejectedError('The amount must be an integer from 1 to 1,000,000.')
+// In production, authenticate the caller too. A key is not a
+// credential.
+export async function readTopUp(request: HonoRequest): Promise<TopUp> {
+  const key = request.header('Idempotency-Key')
+  const { account, amount } = await request.json().catch(() => ({}))
+  if (!key || key.length > 255) throw reject(400, 'Send a key of 1 to 255 characters.')
+  if (typeof account !== 'string') throw reject(400, 'The account is missing.')
+  if (!Number.isInteger(amount) || amount < 1 || amount > 1_000_000)
+    throw reject(400, 'The amount must be an integer from 1 to 1,000,000.')
   return { key, account, amount }
 }
 
 /** Adds the amount to the balance on every call. */
-export async function credit(tx: Queryable, { account, amount }: TopUp): Promise<TopUpResponse> {
-  const { rows } = await tx.query(
+export async function credit(client: PoolClient, { account, amount }: TopUp) {
+  const { rows } = await client.query(
     'update accounts set balance = balance + $2 where id = $1 returning balance',
     [account, amount],
   )
-  if (rows.length === 0) throw new RejectedError(`The account ${account} does not exist.`)
-  return { balance: rows[0].balance }
-}
-
-/** Updates the total that the map and the chart display. */
-export function recordCredit(amount: number): void {
-  state.credited = (state.credited ?? 0) + amount
-  metric.gauge('credited', state.credited)
-}
-
-/** Restores the displayed total after a restart. */
-export async function loadCreditedTotal(): Promise<void> {
-  const { rows } = await db.query('select sum(balance) as total from accounts')
-  recordCredit(Number(rows[0].total))
+  if (rows.length === 0) throw reject(404, 'The account does not exist.')
+  // pg returns a bigint as a string.
+  return { balance: Number(rows[0].balance) }
 }
