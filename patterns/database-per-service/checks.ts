@@ -5,13 +5,12 @@ import {
   eventually,
   evidence,
   type Run,
-  sometimes,
   type Witness,
 } from 'orrery'
 
 export const explicitSubjects = true
 
-export interface Order {
+interface Order {
   id: string
   item: string
   amount: number
@@ -24,10 +23,16 @@ interface Total {
 
 export const limits = { p95Ms: 25, stalenessMs: 300 }
 
-const listPurchases = (run: Run) => run.calls('checkout', 'buy')
-export const listReports = (run: Run) => run.calls('reports', 'report')
-const listProbes = (run: Run) => run.calls('reports', 'probeAccess')
+export const listPurchases = (run: Run) => run.calls('checkout', 'POST /orders')
+export const listReports = (run: Run) =>
+  run.requests().filter(({ method }) => method === 'GET /report')
+export const readJson = ({ http }: CallView) => http?.response?.json
+const readOrder = ({ http }: CallView): Order => http!.request.json
 const listFailedReports = (run: Run) => listReports(run).filter(({ outcome }) => outcome !== 'ok')
+
+/** Returns the event at which the statement that renames the column was executed. */
+export const findRename = (run: Run): number | undefined =>
+  run.events('execute').find(({ name }) => /^alter table orders rename/.test(name))?.event
 
 const hasNoFaults = (run: Run): boolean =>
   ['crash', 'partition', 'pause', 'delay', 'drop', 'slow'].every(
@@ -50,7 +55,7 @@ export function listOrders(run: Run): Order[] {
 /** Returns the orders that existed before the run and those whose request matches `includes`. */
 function selectOrders(run: Run, includes: (purchase: CallView) => boolean): Order[] {
   const excluded = listPurchases(run).filter((purchase) => !includes(purchase))
-  const excludedIds = new Set(excluded.map(({ payload }) => payload.id))
+  const excludedIds = new Set(excluded.map((purchase) => readOrder(purchase).id))
   return listOrders(run).filter(({ id }) => !excludedIds.has(id))
 }
 
@@ -60,8 +65,8 @@ function sumOrders(orders: Order[], item: string): Total {
   return { item, orders: matching.length, amount }
 }
 
-const readTotals = ({ result }: CallView): Total[] =>
-  Array.isArray(result?.totals) ? result.totals : []
+export const readTotals = (report: CallView): Total[] =>
+  Array.isArray(readJson(report)?.totals) ? readJson(report).totals : []
 
 /** Finds a total that omits one of the `required` orders or exceeds the `allowed` orders. */
 function findWrongTotal(
@@ -78,7 +83,7 @@ function findWrongTotal(
       if (actual >= min && actual <= max) continue
       const expected = actual > max ? `at most ${max}` : `at least ${min}`
       const because = `the report has \`${field}\` = ${actual} for ${item}; expected ${expected}`
-      return { event: report.endEvent, because, subject: item, highlights: [actual, field, max] }
+      return { event: report.endEvent, subject: item, because }
     }
   }
   return undefined
@@ -94,11 +99,12 @@ export const measureP95Ms = (run: Run): number =>
 
 /** Returns for how long the oldest order that a report omits had been confirmed. */
 function measureAgeMs(run: Run, report: CallView): number {
-  if (report.result?.loaded !== true) return report.sentMs
-  const ages = listPurchases(run).flatMap(({ payload, endMs = run.endMs }) => {
+  if (readJson(report)?.loaded !== true) return report.sentMs
+  const ages = listPurchases(run).flatMap((purchase) => {
+    const [payload, endMs] = [readOrder(purchase), purchase.endMs ?? run.endMs]
     const confirmed = selectOrders(run, (other) => (other.endMs ?? run.endMs) <= endMs)
     const counted = readTotals(report).find(({ item }) => item === payload.item)?.orders ?? 0
-    return counted < sumOrders(confirmed, payload.item).orders ? report.sentMs - endMs : []
+    return Number(counted) < sumOrders(confirmed, payload.item).orders ? report.sentMs - endMs : []
   })
   return Math.ceil(Math.max(0, ...ages))
 }
@@ -115,9 +121,9 @@ export default [
   always(
     'no report fails while all components are running',
     (run) =>
-      listFailedReports(run).map(({ event, error }) => ({
+      listFailedReports(run).map(({ event, http }) => ({
         event,
-        because: `the result was an error (${error ?? 'no response'}); expected totals`,
+        because: `the report failed (${http?.status ? `status ${http.status}` : 'no response'}); expected totals`,
       })),
     { id: 'no-report-breaks-checkout', role: 'demonstration', when: hasNoFaults },
   ),
@@ -160,7 +166,7 @@ export default [
     (run) =>
       listReports(run).flatMap((report) => {
         if (report.outcome !== 'ok') return []
-        const required = report.result?.loaded ? selectOrders(run, () => false) : []
+        const required = readJson(report)?.loaded ? selectOrders(run, () => false) : []
         const allowed = selectOrders(run, ({ sentMs }) => sentMs <= report.endMs!)
         return findWrongTotal(report, required, allowed) ?? []
       }),
@@ -171,7 +177,7 @@ export default [
     "the last report matches checkout's orders",
     (run) => {
       const report = listReports(run).at(-1)!
-      if (report.result?.loaded === true)
+      if (readJson(report)?.loaded === true)
         return findWrongTotal(report, listOrders(run), listOrders(run))
       const actual = report.outcome === 'ok' ? 'is not marked as loaded' : 'failed'
       return { event: report.event, because: `the last report ${actual}; expected all totals` }
@@ -182,54 +188,18 @@ export default [
   always(
     'every confirmed order is stored as the buyer sent it',
     (run) =>
-      listPurchases(run).flatMap(({ outcome, event, payload, result }) => {
-        if (outcome !== 'ok') return []
-        const { id, item, amount } = payload
-        if (result?.id !== id)
-          return {
-            event,
-            because: `the response has the ID ${result?.id}; expected ${id}`,
-            subject: result?.id,
-          }
+      listPurchases(run).flatMap((purchase) => {
+        if (purchase.http?.status !== 201) return []
+        const [{ event }, { id, item, amount }] = [purchase, readOrder(purchase)]
         const stored = listOrders(run).find((order) => order.id === id)
         if (stored?.item === item && stored?.amount === amount) return []
         return {
           event,
+          subject: id,
           because: `${id} has no matching row; expected a ${item} for ${amount}`,
-          subject: [id, item],
         }
       }),
     { id: 'confirmed-orders-stored', role: 'invariant' },
-  ),
-
-  always(
-    "the reports service cannot read checkout's table",
-    (run) =>
-      listProbes(run)
-        .filter(({ result }) => result?.isAllowed)
-        .map(({ event }) => ({
-          event,
-          because: "the reports service read a buyer's invoice; expected a permission error",
-        })),
-    {
-      id: 'checkout-table-is-private',
-      role: 'invariant',
-      when: (run) => listProbes(run).length > 0,
-    },
-  ),
-
-  sometimes(
-    "PostgreSQL denies access to checkout's schema",
-    (run) => {
-      const denied = listProbes(run).find(({ result }) => result?.code === '42501')
-      return denied && { event: denied.endEvent, because: 'the query failed with SQLSTATE 42501' }
-    },
-    {
-      id: 'schema-access-denied',
-      role: 'demonstration',
-      scenarios: ['server'],
-      when: hasNoFaults,
-    },
   ),
 
   compare('a column rename breaks reports only if they read the shared table', {

@@ -1,4 +1,15 @@
-import { burst, type Chance, constant, crash, type Knobs, type Load, lab, scenario } from 'orrery'
+import {
+  burst,
+  type Chance,
+  constant,
+  crash,
+  type Knobs,
+  type Load,
+  lab,
+  scenario,
+  start,
+  stop,
+} from 'orrery'
 
 const loadEndMs = 1_600
 const endMs = 3_000
@@ -6,24 +17,22 @@ const endMs = 3_000
 /** The history contains no cameras, so the first camera order adds a row to the report. */
 const items = ['lens', 'mount', 'tripod', 'camera']
 
-const buyers = (startMs: number): Load =>
+const buyers = (startMs: number, rate = 22): Load =>
   constant({
     from: 'buyers',
     to: 'checkout',
-    method: 'buy',
-    rate: 22,
+    method: 'POST /orders',
+    rate,
     startMs,
     untilMs: loadEndMs,
-    payload: (_, chance) => ({
-      id: chance.id('order'),
-      item: chance.pick(items),
-      amount: chance.integer(5, 95),
+    http: (_, chance) => ({
+      json: { id: chance.id('order'), item: chance.pick(items), amount: chance.integer(5, 95) },
     }),
   })
 
 /** Requests reports periodically, and once more after every event has had time to arrive. */
 function analyst(knobs: Knobs, startMs: number): Load[] {
-  const report = { from: 'analyst', to: 'reports', method: 'report', size: 1 }
+  const report = { from: 'analyst', to: 'reports', method: 'GET /report', http: {}, size: 1 }
   return [
     burst({ ...report, everyMs: knobs.everyMs, startMs, untilMs: loadEndMs }),
     burst({ ...report, startMs: endMs - 100 }),
@@ -34,9 +43,10 @@ function analyst(knobs: Knobs, startMs: number): Load[] {
 const traffic = (knobs: Knobs, chance: Chance): Load[] => [
   buyers(chance.integer(500, 540)),
   ...analyst(knobs, 600),
-  burst({ from: 'analyst', to: 'reports', method: 'probeAccess', size: 1, startMs: 1_120 }),
-  burst({ from: 'team', to: 'checkout', method: 'release', size: 1, startMs: 900 }),
 ]
+
+/** The second version of checkout renames the column when it starts. */
+const release = [stop('checkout').at(900), start('checkout', { version: 'v2' }).at(910)]
 
 const place = (name: string) => (knobs: Knobs) => (knobs.databases === 'one' ? 'shop' : name)
 
@@ -70,9 +80,10 @@ export default lab({
     rename: scenario({
       title: 'Column rename in a shared database',
       about:
-        'At 0.9 s, the checkout team renames the column amount to price. Watch the reports that follow.',
+        'At 0.9 s, the checkout team releases a version that renames the column amount to price. Watch the reports that follow.',
       endMs,
       load: traffic,
+      faults: release,
       knobs: { databases: 'one' },
       variant: 'naive',
     }),
@@ -82,6 +93,7 @@ export default lab({
         'The reports service scans its own copy of the orders on the server that checkout uses. Watch the latency of checkout.',
       endMs,
       load: traffic,
+      faults: release,
       knobs: { databases: 'one' },
       variant: 'copy',
     }),
@@ -91,16 +103,18 @@ export default lab({
         'Each service has its own database server. The orders, the reports, and the rename are the same as in the other scenarios.',
       endMs,
       load: traffic,
+      faults: release,
     }),
     'initial-load': scenario({
       title: 'Initial load during sales',
       about:
         'Buyers place orders while the reports service loads the existing ones. The service crashes during the load and restarts 300 ms later. Compare the last report with the orders table.',
       endMs,
-      load: (knobs, chance) => [buyers(chance.integer(10, 30)), ...analyst(knobs, 30)],
+      load: (knobs, chance) => [buyers(chance.integer(10, 30), 60), ...analyst(knobs, 30)],
+      knobs: { orders: 800 },
       faults: [crash('reports').at(80)],
       variant: 'load-first',
     }),
   },
-  charts: [{ title: 'Checkout latency', unit: 'ms', series: ['buyers.buy'] }],
+  charts: [{ title: 'Checkout latency', unit: 'ms', series: ['buyers.POST /orders'] }],
 })

@@ -7,10 +7,7 @@ import type {
   ViewRun,
   ViewSpec,
 } from 'orrery'
-import { limits, listReports } from './checks.ts'
-
-const findRename = (run: ViewRun) =>
-  run.calls('checkout', 'release').find(({ outcome }) => outcome === 'ok')
+import { findRename, limits, listPurchases, listReports, readTotals } from './checks.ts'
 
 /** Returns the table that each report read, by request. A report is absent if that is unknown. */
 function findReadTables(run: ViewRun): Map<number, string> {
@@ -26,7 +23,7 @@ function findReadTables(run: ViewRun): Map<number, string> {
       .map((it) => it.index?.table ?? it.name)
     // Only a service's own tables are listed, so any other pages belong to checkout.
     const isForeign = own?.length === 0 && payload?.pages > 0
-    const table = isForeign ? 'checkout.orders' : own?.find((it) => it !== 'initial_load')
+    const table = isForeign ? 'checkout.orders' : own?.[0]
     if (table !== undefined) byStatement.set(name, table)
   }
   const original = run.variant === 'naive' && !run.isEdited('reports.ts') && 'checkout.orders'
@@ -78,7 +75,7 @@ function listCheckoutCards(run: ViewRun): BoundaryCard[] {
       lines: [{ key: 'orders stored', value: String(inserts.length - stored.length + count) }],
     }),
   )
-  return [table(0, false), ...(rename ? [table(rename.endEvent, true)] : []), ...services]
+  return [table(0, false), ...(rename ? [table(rename, true)] : []), ...services]
 }
 
 function listReportCards(run: ViewRun, reports: readonly CallView[]): BoundaryCard[] {
@@ -88,9 +85,9 @@ function listReportCards(run: ViewRun, reports: readonly CallView[]): BoundaryCa
     title: 'reports',
     box: [69, 0, 28, 19],
   } as const
-  const results = reports.map(({ endEvent, failed, result }): BoundaryCard => {
-    const totals: { orders: unknown }[] = Array.isArray(result?.totals) ? result.totals : []
-    const value = String(totals.reduce((sum, row) => sum + Number(row?.orders), 0))
+  const results = reports.map((report): BoundaryCard => {
+    const { endEvent, failed } = report
+    const value = String(readTotals(report).reduce((sum, row) => sum + Number(row?.orders), 0))
     return {
       ...service,
       event: endEvent,
@@ -138,12 +135,12 @@ function listCrossings(run: ViewRun, reports: readonly CallView[]): BoundaryCros
     }`,
     isFailure: rejected.has(event),
   }))
-  const pages = (run.scenario === 'initial-load' ? run.calls('checkout', 'listOrders') : []).map(
+  const pages = (run.scenario === 'initial-load' ? run.calls('checkout', 'GET /orders') : []).map(
     ({ event }) => ({
       event,
       from: 'reports',
       to: 'checkout',
-      label: 'listOrders',
+      label: 'GET /orders',
       note: 'initial load',
     }),
   )
@@ -168,7 +165,7 @@ function describeOwnership(run: ViewRun): BoundariesData {
   return {
     nodes: ['Orders', 'Reports'].map((name, row) => ({ name, row, column: 0, isClient: true })),
     requests: [
-      ...run.calls('checkout', 'buy').map((call) => describe('Orders', call)),
+      ...listPurchases(run).map((call) => describe('Orders', call)),
       ...reports.map((call) => describe('Reports', call)),
     ],
     tally: isAboutLatency
@@ -184,14 +181,13 @@ function describeOwnership(run: ViewRun): BoundariesData {
     map: {
       cards: [...listServers(run), ...listCheckoutCards(run), ...listReportCards(run, reports)],
       crossings: listCrossings(run, reports),
-      marks: rename ? [{ event: rename.endEvent, text: 'column renamed' }] : [],
+      marks: rename ? [{ event: rename, text: 'column renamed' }] : [],
     },
   }
 }
 
 function findReportAfterRename(run: ViewRun): number {
-  const { endEvent } = findRename(run)!
-  return listReports(run).find(({ event }) => event > endEvent)!.endEvent
+  return listReports(run).find(({ event }) => event > findRename(run)!)!.endEvent
 }
 
 export default [
@@ -211,7 +207,7 @@ export default [
       'rename/naive': (run) => [
         { event: 0, text: "Each report reads checkout's table directly." },
         {
-          event: findRename(run)!.endEvent,
+          event: findRename(run)!,
           text: 'The checkout team has renamed amount to price.',
         },
         {
@@ -223,7 +219,7 @@ export default [
       'rename/pattern': (run) => [
         { event: 0, text: 'Checkout publishes events, and each report reads a private table.' },
         {
-          event: findRename(run)!.endEvent,
+          event: findRename(run)!,
           text: 'The column has a new name, but the events keep the field amount, so reports still work.',
         },
       ],

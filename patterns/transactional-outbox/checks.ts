@@ -18,26 +18,22 @@ interface Order {
   quantity: number
 }
 
-const stockedItems = ['lens', 'mount', 'tripod']
-const initialStock = 100
-
-export const isStocked = ({ item }: Order): boolean => stockedItems.includes(item)
-export const describeOrder = (order: Partial<Order> | undefined): string =>
+const describeOrder = (order: Partial<Order> | undefined): string =>
   order?.item ? `${order.quantity} × ${order.item}` : 'no item'
 
 /** The `document` variant stores the fields of an order in one column. */
 export const listOrders = (run: Run): Order[] =>
   run.table('order', 'orders').map((row) => row.document ?? row)
 
-const listShipments = (run: Run): Order[] =>
-  run.table('shipping', 'shipments').map((row) => ({ ...row, id: row.order_id }))
+export const listEvents = (run: Run): readonly MessageView[] => run.published('orders')
 
-const listEvents = (run: Run): readonly MessageView[] => run.published('order.created')
+const readOrder = (request: CallView | undefined): Order | undefined => request?.http?.request.json
+const isAccepted = ({ http }: CallView): boolean => Math.floor((http?.status ?? 0) / 100) === 2
 
 export const findRequest = (run: Run, id: string): CallView | undefined =>
-  run.requests().find(({ payload }) => payload.id === id)
+  run.requests().find((request) => readOrder(request)?.id === id)
 
-export const findFirstEvent = (run: Run, id: string): MessageView | undefined =>
+const findFirstEvent = (run: Run, id: string): MessageView | undefined =>
   listEvents(run).find(({ payload }) => payload?.id === id)
 
 /** Returns the first publication of each order's event, in the order of publication. */
@@ -45,15 +41,7 @@ export const listFirstEvents = (run: Run): MessageView[] =>
   listEvents(run).filter(({ event, payload }) => findFirstEvent(run, payload?.id)?.event === event)
 
 const hasSequenceNumbers = (run: Run): boolean =>
-  listEvents(run).some(({ payload }) => payload?.sequence !== undefined)
-
-/** Only transactions that run one at a time are certain to commit in sequence order. */
-function hasOverlappingTransactions(run: Run): boolean {
-  const steps = run
-    .events('execute')
-    .filter(({ instance, name }) => instance.startsWith('order') && /^(begin|commit)$/.test(name))
-  return steps.some(({ name }, i) => name === 'commit' && steps[i - 1]?.name === 'commit')
-}
+  listEvents(run).some(({ id }) => /^order-event-\d+$/.test(id))
 
 /** Returns the last statement of the request that stored an order. */
 function findStoreEvent(run: Run, id: string): number | undefined {
@@ -61,36 +49,32 @@ function findStoreEvent(run: Run, id: string): number | undefined {
   return run.events('execute').findLast((statement) => statement.request === request)?.event
 }
 
-function findUnpublishedOrders(run: Run): Witness[] {
+export function findUnpublishedOrders(run: Run): Witness[] {
   return listOrders(run)
     .filter(({ id }) => !findFirstEvent(run, id))
     .map(({ id }) => ({
       event: findStoreEvent(run, id),
+      subject: id,
       because: `${id} is stored, but 0 events were published for it; expected at least 1`,
       subject: id,
     }))
 }
 
 /** Finds events that differ from the client's request or whose message ID is not stable. */
-export function findIncorrectEvents(run: Run, topic: string): Witness[] {
-  const events = run.published(topic)
-  return events.flatMap(({ event, id, payload }) => {
+function findIncorrectEvents(run: Run): Witness[] {
+  return listEvents(run).flatMap(({ event, id, payload }) => {
+    const subject = String(payload?.id)
     const actual = describeOrder(payload)
-    const expected = describeOrder(findRequest(run, payload?.id)?.payload)
-    const subject = `${topic} for ${payload?.id ?? 'an order without an ID'}`
+    const expected = describeOrder(readOrder(findRequest(run, subject)))
+    const name = `the event for ${payload?.id ?? 'an order without an ID'}`
     if (actual !== expected)
-      return {
-        event,
-        because: `${subject} contains ${actual}; expected ${expected}`,
-        requirement: 'payload',
-      }
-    const firstId = events.find((other) => other.payload?.id === payload?.id)?.id
+      return { event, subject, because: `${name} contains ${actual}; expected ${expected}` }
+    const firstId = findFirstEvent(run, payload?.id)?.id
     if (id === firstId) return []
     return {
       event,
-      because: `${subject} was repeated with message ID ${id}; expected ${firstId}`,
-      requirement: 'message-id',
-      subject: id,
+      subject,
+      because: `${name} was repeated with message ID ${id}; expected ${firstId}`,
     }
   })
 }
@@ -102,11 +86,11 @@ export function findOvertakingEvents(run: Run): Witness[] {
     const sentMs = findRequest(run, payload?.id)?.sentMs ?? 0
     const earlier = events.slice(index + 1).find((later) => {
       const request = findRequest(run, later.payload?.id)
-      return request?.outcome === 'ok' && request.endMs! < sentMs
+      return request !== undefined && isAccepted(request) && request.endMs! < sentMs
     })?.payload.id
     if (earlier === undefined) return []
     const because = `${payload.id} was published before ${earlier}; expected the older order first`
-    return { event, because, requirement: 'oldest-first', subject: payload.id }
+    return { event, subject: [payload.id, earlier], because }
   })
 }
 
@@ -122,7 +106,7 @@ function failedInOutage(run: Run, { outcome, sentMs, endMs = run.endMs }: CallVi
 }
 
 const listFailedRequests = (run: Run): CallView[] =>
-  run.requests().filter(({ outcome, payload }) => outcome !== 'ok' && payload.quantity > 0)
+  run.requests().filter((request) => !isAccepted(request) && readOrder(request)!.quantity > 0)
 
 export default [
   eventually('every stored order is published', findUnpublishedOrders, {
@@ -138,6 +122,7 @@ export default [
         .filter(({ payload }) => !stored.has(payload?.id))
         .map(({ event, payload }) => ({
           event,
+          subject: String(payload?.id),
           because: `${payload?.id} was published, but orders has 0 rows for it; expected 1`,
           subject: payload?.id,
         }))
@@ -146,11 +131,11 @@ export default [
   ),
 
   eventually(
-    'every stored order for a stocked item is shipped',
+    'every stored order is shipped',
     (run) => {
-      const shipped = new Set(listShipments(run).map(({ id }) => id))
+      const shipped = new Set(run.table('shipping', 'shipments').map((row) => row.order_id))
       return listOrders(run)
-        .filter((order) => isStocked(order) && !shipped.has(order.id))
+        .filter(({ id }) => !shipped.has(id))
         .map(({ id }) => ({
           event: findStoreEvent(run, id),
           because: `${id} has 0 shipments; expected 1`,
@@ -175,94 +160,43 @@ export default [
     { id: 'no-order-shipped-twice', role: 'invariant' },
   ),
 
-  always(
-    'events with sequence numbers are first published in sequence order',
-    (run) => {
-      let highest = 0
-      for (const { payload, event } of listFirstEvents(run)) {
-        const sequence = payload?.sequence
-        if (sequence < highest) {
-          const because = `event ${sequence} was published after event ${highest}; expected before`
-          return { event, because }
-        }
-        highest = sequence
-      }
-      return undefined
-    },
-    {
-      id: 'events-leave-order-sequence',
-      role: 'invariant',
-      when: (run) => hasSequenceNumbers(run) && !hasOverlappingTransactions(run),
-    },
-  ),
+  always('events with sequence numbers are first published oldest first', findOvertakingEvents, {
+    id: 'events-leave-order-sequence',
+    role: 'invariant',
+    when: hasSequenceNumbers,
+  }),
 
   always(
     'every accepted order is stored as the client sent it',
     (run) => {
       const stored = new Map(listOrders(run).map((order) => [order.id, order]))
-      return run.requests().flatMap(({ outcome, event, payload, result }) => {
-        if (outcome !== 'ok') return []
-        const { id } = payload
-        if (result?.accepted !== id) {
-          const response = JSON.stringify(result) ?? 'empty'
-          return {
-            event,
-            because: `the response was ${response}; expected {"accepted":"${id}"}`,
-            subject: id,
-          }
-        }
-        const [actual, expected] = [describeOrder(stored.get(id)), describeOrder(payload)]
-        if (actual === expected) return []
-        return {
-          event,
-          because: `${id} was accepted, but orders has ${actual}; expected ${expected}`,
-          subject: id,
-        }
-      })
+      return run
+        .requests()
+        .filter(isAccepted)
+        .flatMap((request) => {
+          const order = readOrder(request)!
+          const [actual, expected] = [describeOrder(stored.get(order.id)), describeOrder(order)]
+          if (actual === expected) return []
+          const because = `${order.id} was accepted, but orders has ${actual}; expected ${expected}`
+          return { event: request.event, subject: order.id, because }
+        })
     },
     { id: 'every-caller-told-accepted', role: 'invariant' },
   ),
 
-  always(
-    'every event matches its order and keeps its message ID',
-    (run) => findIncorrectEvents(run, 'order.created'),
-    { id: 'events-match-orders', role: 'invariant' },
-  ),
-
-  always(
-    'shipments match their orders and the stock levels',
-    (run) => {
-      const shipments = listShipments(run)
-      const wrongShipments = shipments.flatMap((shipment) => {
-        const actual = describeOrder(shipment)
-        const expected = describeOrder(findRequest(run, shipment.id)?.payload)
-        if (actual === expected) return []
-        return {
-          because: `the shipment of ${shipment.id} has ${actual}; expected ${expected}`,
-          subject: shipment.id,
-        }
-      })
-      const wrongStock = stockedItems.flatMap((item) => {
-        const actual = run.table('shipping', 'stock').find((row) => row.item === item)?.on_shelf
-        const expected = shipments
-          .filter((shipment) => shipment.item === item)
-          .reduce((remaining, { quantity }) => remaining - quantity, initialStock)
-        if (actual === expected) return []
-        return { because: `the stock of ${item} is ${actual ?? 'missing'}; expected ${expected}` }
-      })
-      return [...wrongShipments, ...wrongStock]
-    },
-    { id: 'shipments-match-stock', role: 'invariant' },
-  ),
+  always('every event matches its order and keeps its message ID', findIncorrectEvents, {
+    id: 'events-match-orders',
+    role: 'invariant',
+  }),
 
   always(
     'valid orders fail only while the order service or its database is unreachable',
     (run) => {
       const failed = listFailedRequests(run).filter((request) => !failedInOutage(run, request))
-      return failed.map(({ event, payload }) => ({
-        event,
-        because: `${payload.id} failed, and the number of failures is ${failed.length}; expected 0`,
-        subject: payload.id,
+      return failed.map((request) => ({
+        event: request.event,
+        subject: readOrder(request)!.id,
+        because: `${readOrder(request)!.id} failed, and the number of failures is ${failed.length}; expected 0`,
       }))
     },
     { id: 'valid-orders-succeed', role: 'performance' },
@@ -296,7 +230,7 @@ export default [
   sometimes(
     'the broker redelivers a message',
     (run) => {
-      const repeated = run.deliveries('order.created').find(({ attempt }) => attempt > 1)
+      const repeated = run.deliveries('shipping').find(({ attempt }) => attempt > 1)
       return repeated && { event: repeated.event, because: `${repeated.id} was delivered again` }
     },
     { id: 'message-delivered-again', role: 'demonstration', scenarios: ['shipping-dies'] },

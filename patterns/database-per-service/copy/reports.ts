@@ -1,32 +1,42 @@
-import { db, handle } from 'orrery'
-import './lib/access-probe.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db } from 'orrery'
+import type { Order } from './lib/contract.ts'
+import { pool } from './lib/database.ts'
 import { followOrders, isLoaded } from './lib/order-feed.ts'
 
-// The low fill factor spreads this small table over about as many
-// pages as checkout's table, so it behaves like a large copy.
+// The notes and the low fill factor spread this small table over
+// as many pages as checkout's, so it behaves like a large copy.
 await db.migrate(`
   create table sales (
     id text primary key,
     item text not null,
     amount integer not null,
     notes text not null default repeat(' ', 130)
-  ) with (fillfactor = 10)
-`)
+  ) with (fillfactor = 10)`)
 
-followOrders(async (orders) => {
-  await db.query(
+// This service keeps its own copy of the orders. An order can
+// arrive twice, so the primary key drops duplicates.
+async function save(orders: Order[]): Promise<void> {
+  await pool.query(
     `insert into sales (id, item, amount)
-     select * from jsonb_to_recordset($1::text::jsonb) as o (id text, item text, amount integer)
-     order by id on conflict do nothing`,
+     select id, item, amount from json_populate_recordset(null::sales, $1)
+     on conflict (id) do nothing`,
     [JSON.stringify(orders)],
   )
+}
+
+const app = new Hono()
+
+// The table is private, but every report scans all of it.
+app.get('/report', async (c) => {
+  const loaded = isLoaded()
+  const { rows } = await pool.query(
+    `select item, count(*) as orders, sum(amount) as amount
+     from sales group by item order by item`,
+  )
+  return c.json({ loaded, totals: rows })
 })
 
-// [9] The table is private, but every report scans all of it.
-handle('report', async () => {
-  const loaded = await isLoaded()
-  const { rows } = await db.query(
-    'select item, count(*) as orders, sum(amount) as amount from sales group by item order by item',
-  )
-  return { loaded, totals: rows }
-})
+serve({ fetch: app.fetch, port: 3000 })
+void followOrders(save)

@@ -1,12 +1,32 @@
-import { db, handle } from 'orrery'
-import { invoice } from './lib/orders-table.ts'
-import type { Order } from './lib/types.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db } from 'orrery'
+import type { Order } from './lib/contract.ts'
+import { pool } from './lib/database.ts'
+import { renderInvoice, sampleOrders } from './simulation/sample-data.ts'
+
+await db.migrate(`
+  create table orders (
+    id text primary key,
+    item text not null,
+    amount integer not null check (amount > 0),
+    invoice text not null
+  )`)
+await db.migrate(sampleOrders)
 
 // Other services can read the table, but they cannot change it.
 await db.migrate('grant usage on schema checkout to public; grant select on orders to public')
 
-handle('buy', async ({ id, item, amount }: Order) => {
-  const values = [id, item, amount, invoice]
-  await db.query('insert into orders values ($1, $2, $3, $4) on conflict do nothing', values)
-  return { id }
+const app = new Hono()
+
+app.post('/orders', async (c) => {
+  const { id, item, amount } = await c.req.json<Order>()
+  await pool.query(
+    `insert into orders (id, item, amount, invoice)
+     values ($1, $2, $3, $4)`,
+    [id, item, amount, renderInvoice()],
+  )
+  return c.json({ id }, 201)
 })
+
+serve({ fetch: app.fetch, port: 3000 })

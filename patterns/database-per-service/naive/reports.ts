@@ -1,14 +1,16 @@
-import { db, handle } from 'orrery'
-import './lib/access-probe.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { pool } from './lib/database.ts'
 
-// [1] The query depends on the columns of checkout's table.
-const totalsQuery = `
-  select item, count(*) as orders, sum(amount) as amount
-  from checkout.orders group by item order by item`
+const app = new Hono()
 
-handle('report', async () => {
-  const { rows } = await db.query(totalsQuery).catch((error: Error) => {
-    throw new Error(`The report query failed: ${error.message}`)
-  })
-  return { loaded: true, totals: rows }
+// The query depends on the columns of checkout's table.
+app.get('/report', async (c) => {
+  const { rows } = await pool.query(
+    `select item, count(*) as orders, sum(amount) as amount
+     from checkout.orders group by item order by item`,
+  )
+  return c.json({ loaded: true, totals: rows })
 })
+
+serve({ fetch: app.fetch, port: 3000 })

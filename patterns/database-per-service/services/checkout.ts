@@ -1,49 +1,45 @@
-import { db, every, exchange, handle, log, publish } from 'orrery'
-import { invoice } from './lib/orders-table.ts'
-import type { Order, OrderPage } from './lib/types.ts'
-
-const pageSize = 100
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db } from 'orrery'
+import type { Order } from './lib/contract.ts'
+import { pool, transaction } from './lib/database.ts'
+import { saveEvent, startOutbox } from './lib/outbox.ts'
+import { renderInvoice, sampleOrders } from './simulation/sample-data.ts'
 
 await db.migrate(`
-  create table outbox (order_id text primary key, payload jsonb not null)
-`)
+  create table orders (
+    id text primary key,
+    item text not null,
+    amount integer not null check (amount > 0),
+    invoice text not null
+  )`)
+await db.migrate(sampleOrders)
+await startOutbox()
 
-// [2] One statement stores the order and its event, so both
-// commit or neither does. A repeated request stores nothing.
-// The event is a public contract and omits the invoice.
-handle('buy', async ({ id, item, amount }: Order) => {
-  await db.query(
-    `with stored as (
-       insert into orders values ($1, $2, $3, $4) on conflict do nothing returning id
-     )
-     insert into outbox select id, $5::jsonb from stored`,
-    [id, item, amount, invoice, { id, item, amount }],
-  )
-  return { id }
+const app = new Hono()
+
+// Only this service can read the table. Other services see an
+// Order, which omits the invoice, in an event or in the API.
+app.post('/orders', async (c) => {
+  const { id, item, amount } = await c.req.json<Order>()
+  await transaction(async (client) => {
+    await client.query(
+      `insert into orders (id, item, amount, invoice)
+       values ($1, $2, $3, $4)`,
+      [id, item, amount, renderInvoice()],
+    )
+    await saveEvent(client, { id, item, amount })
+  })
+  return c.json({ id }, 201)
 })
 
-// [6] Returns the orders whose IDs follow `after`. Start with
-// an empty string. The field names do not depend on the table.
-handle('listOrders', async ({ after }: { after: string }): Promise<OrderPage> => {
-  const { rows } = await db.query<Order>(
-    `select id, item, amount from orders as o (id, item, amount)
-     where id > $1 order by id limit $2`,
-    [after, pageSize],
+app.get('/orders', async (c) => {
+  const { rows } = await pool.query<Order>(
+    `select id, item, amount from orders
+     where id > $1 order by id limit 100`,
+    [c.req.query('after') ?? ''],
   )
-  return { orders: rows, next: rows.length === pageSize ? rows.at(-1)!.id : null }
+  return c.json(rows)
 })
 
-// The relay deletes an event only after the broker confirms it.
-// It keeps no cursor, so it cannot skip a row that commits late.
-async function relay(): Promise<void> {
-  const { rows } = await db.query('select order_id, payload from outbox limit 50')
-  if (rows.length === 0) return
-  await exchange('sold', { type: 'fanout' })
-  for (const { order_id: id, payload } of rows) {
-    await publish('sold', payload, { id, timeoutMs: 500 })
-    await db.query('delete from outbox where order_id = $1', [id])
-  }
-}
-
-// Polls never overlap, and the next poll retries a failed one.
-every(100, () => relay().catch((error) => log('The relay failed:', error.message)))
+serve({ fetch: app.fetch, port: 3000 })

@@ -1,34 +1,39 @@
-import { db, handle } from 'orrery'
-import './lib/access-probe.ts'
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db } from 'orrery'
+import type { Order } from './lib/contract.ts'
+import { pool } from './lib/database.ts'
 import { followOrders, isLoaded } from './lib/order-feed.ts'
 
 await db.migrate(`
-  create table sales (id text primary key, item text not null, amount integer not null);
-  create table totals (item text primary key, orders bigint not null, amount bigint not null);
-`)
+  create table sales (
+    id text primary key,
+    item text not null,
+    amount integer not null
+  )`)
 
-// [3] Only orders that are new to `sales` are added to the
-// totals. The primary key decides which of two concurrent inserts
-// is new, and sorting the rows prevents deadlocks.
-followOrders(async (orders) => {
-  await db.query(
-    `with added as (
-       insert into sales
-       select * from jsonb_to_recordset($1::text::jsonb) as o (id text, item text, amount integer)
-       order by id
-       on conflict do nothing returning item, amount
-     )
-     insert into totals select item, count(*), sum(amount) from added group by item order by item
-     on conflict (item) do update
-     set orders = totals.orders + excluded.orders, amount = totals.amount + excluded.amount`,
+// This service keeps its own copy of the orders. An order can
+// arrive twice, so the primary key drops duplicates.
+async function save(orders: Order[]): Promise<void> {
+  await pool.query(
+    `insert into sales (id, item, amount)
+     select id, item, amount from json_populate_recordset(null::sales, $1)
+     on conflict (id) do nothing`,
     [JSON.stringify(orders)],
   )
+}
+
+const app = new Hono()
+
+// A report reads only the table that this service owns.
+app.get('/report', async (c) => {
+  const loaded = isLoaded()
+  const { rows } = await pool.query(
+    `select item, count(*) as orders, sum(amount) as amount
+     from sales group by item order by item`,
+  )
+  return c.json({ loaded, totals: rows })
 })
 
-// [4] A report reads one row per item. The flag is read first,
-// so totals that are marked as loaded include the whole history.
-handle('report', async () => {
-  const loaded = await isLoaded()
-  const { rows } = await db.query('select item, orders, amount from totals order by item')
-  return { loaded, totals: rows }
-})
+serve({ fetch: app.fetch, port: 3000 })
+void followOrders(save)

@@ -1,26 +1,33 @@
-import { db, handle, metric, publish } from 'orrery'
-
-interface Order {
-  id: string
-  item: string
-  quantity: number
-}
+import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+import { db } from 'orrery'
+import { getChannel } from './lib/broker.ts'
+import { pool } from './lib/database.ts'
 
 await db.migrate(`
   create table orders (
     id text primary key,
     item text not null,
     quantity integer not null check (quantity > 0)
-  );
-`)
+  )`)
 
-handle('placeOrder', async (order: Order) => {
-  const { id, item, quantity } = order
-  await db.query('insert into orders values ($1, $2, $3)', [id, item, quantity])
-  metric.count('stored')
+const app = new Hono()
+
+app.post('/orders', async (c) => {
+  const { id, item, quantity } = await c.req.json()
+  await pool.query(
+    `insert into orders (id, item, quantity)
+     values ($1, $2, $3)`,
+    [id, item, quantity],
+  )
   // The order is committed. If the process crashes here, the
   // event is never published.
-  await publish('order.created', { id, item, quantity }, { id: `order-${id}` })
-  metric.count('published')
-  return { accepted: id }
+  const channel = await getChannel()
+  const body = Buffer.from(JSON.stringify({ id, item, quantity }))
+  const options = { messageId: `order-${id}`, persistent: true }
+  channel.publish('orders', 'order.created', body, options)
+  await channel.waitForConfirms()
+  return c.json({ id }, 201)
 })
+
+serve({ fetch: app.fetch, port: 3000 })

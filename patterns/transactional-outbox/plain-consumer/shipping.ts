@@ -1,10 +1,9 @@
-import { db, metric, Nack, type Queryable, subscribe } from 'orrery'
-
-interface OrderCreated {
-  id: string
-  item: string
-  quantity: number
-}
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Channel, Message } from 'amqplib'
+import { db } from 'orrery'
+import { getChannel } from './lib/broker.ts'
+import { transaction } from './lib/database.ts'
 
 await db.migrate(`
   create table shipments (
@@ -12,29 +11,48 @@ await db.migrate(`
     order_id text not null,
     item text not null,
     quantity integer not null
-  );
-  create table stock (item text primary key, on_shelf integer not null);
-  insert into stock values ('lens', 100), ('mount', 100), ('tripod', 100);
-`)
-
-async function ship(tx: Queryable, { id, item, quantity }: OrderCreated): Promise<void> {
-  await tx.query('insert into shipments (order_id, item, quantity) values ($1, $2, $3)', [
-    id,
-    item,
-    quantity,
-  ])
-  const stock = await tx.query('update stock set on_shelf = on_shelf - $2 where item = $1', [
-    item,
-    quantity,
-  ])
-  // A retry cannot fix an unknown item. Nack rolls back the
-  // transaction and moves the message to the dead-letter queue.
-  if (stock.rowCount === 0) throw new Nack(`Unknown item: ${item}`)
-}
+  )`)
 
 // This consumer does not record message IDs, so a duplicate
 // message creates a second shipment.
-subscribe('order.created', async (order: OrderCreated) => {
-  await db.transaction((tx) => ship(tx, order))
-  metric.count('shipped')
-})
+async function ship(message: Message): Promise<void> {
+  const { id, item, quantity } = JSON.parse(message.content.toString())
+  await transaction(async (client) => {
+    await client.query(
+      `insert into shipments (order_id, item, quantity)
+       values ($1, $2, $3)`,
+      [id, item, quantity],
+    )
+  })
+}
+
+// The acknowledgment comes after the commit. A message that
+// always fails is retried forever, so production code also needs
+// a dead-letter queue.
+async function receive(channel: Channel, message: Message): Promise<void> {
+  try {
+    await ship(message)
+    channel.ack(message)
+  } catch (error) {
+    console.warn(`Shipping failed: ${error}`)
+    await sleep(200)
+    channel.nack(message)
+  }
+}
+
+// Subscribes again whenever the channel closes.
+async function subscribe(): Promise<void> {
+  try {
+    const channel = await getChannel()
+    await channel.prefetch(1)
+    await channel.consume('shipping', (message) => {
+      if (message) receive(channel, message).catch(console.error)
+    })
+    await once(channel, 'close')
+  } catch (error) {
+    console.warn(`The subscription failed: ${error}`)
+  }
+  setTimeout(subscribe, 200)
+}
+
+void subscribe()

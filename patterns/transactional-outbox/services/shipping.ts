@@ -1,50 +1,66 @@
-import { db, metric, Nack, type Queryable, subscribe } from 'orrery'
-
-interface OrderCreated {
-  id: string
-  item: string
-  quantity: number
-}
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Channel, Message } from 'amqplib'
+import { db } from 'orrery'
+import { getChannel } from './lib/broker.ts'
+import { transaction } from './lib/database.ts'
 
 await db.migrate(`
-  create table processed (message_id text primary key, processed_at timestamptz not null);
+  create table processed (message_id text primary key);
   create table shipments (
     id integer generated always as identity primary key,
     order_id text not null,
     item text not null,
     quantity integer not null
-  );
-  create table stock (item text primary key, on_shelf integer not null);
-  insert into stock values ('lens', 100), ('mount', 100), ('tripod', 100);
-`)
+  )`)
 
-async function ship(tx: Queryable, { id, item, quantity }: OrderCreated): Promise<void> {
-  await tx.query('insert into shipments (order_id, item, quantity) values ($1, $2, $3)', [
-    id,
-    item,
-    quantity,
-  ])
-  const stock = await tx.query('update stock set on_shelf = on_shelf - $2 where item = $1', [
-    item,
-    quantity,
-  ])
-  // A retry cannot fix an unknown item. Nack rolls back the
-  // transaction and moves the message to the dead-letter queue.
-  if (stock.rowCount === 0) throw new Nack(`Unknown item: ${item}`)
+// One transaction stores the message ID and the shipment. A
+// duplicate finds its ID and changes nothing. A crash before the
+// commit stores neither, so the redelivery ships the order.
+async function ship(message: Message): Promise<void> {
+  const { id, item, quantity } = JSON.parse(message.content.toString())
+  await transaction(async (client) => {
+    const inserted = await client.query(
+      `insert into processed (message_id) values ($1)
+       on conflict do nothing`,
+      [message.properties.messageId],
+    )
+    if (inserted.rowCount === 0) return
+    await client.query(
+      `insert into shipments (order_id, item, quantity)
+       values ($1, $2, $3)`,
+      [id, item, quantity],
+    )
+  })
 }
 
-// [4] One transaction stores the message ID and the shipment.
-// A duplicate finds its ID and changes nothing. A crash before
-// the commit stores neither, so the redelivery ships the order.
-subscribe('order.created', async (order: OrderCreated, message) => {
-  const isNew = await db.transaction(async (tx) => {
-    const inserted = await tx.query(
-      'insert into processed values ($1, now()) on conflict do nothing',
-      [message.id],
-    )
-    if (inserted.rowCount === 0) return false
-    await ship(tx, order)
-    return true
-  })
-  if (isNew) metric.count('shipped')
-})
+// The acknowledgment comes after the commit. A message that
+// always fails is retried forever, so production code also needs
+// a dead-letter queue.
+async function receive(channel: Channel, message: Message): Promise<void> {
+  try {
+    await ship(message)
+    channel.ack(message)
+  } catch (error) {
+    console.warn(`Shipping failed: ${error}`)
+    await sleep(200)
+    channel.nack(message)
+  }
+}
+
+// Subscribes again whenever the channel closes.
+async function subscribe(): Promise<void> {
+  try {
+    const channel = await getChannel()
+    await channel.prefetch(1)
+    await channel.consume('shipping', (message) => {
+      if (message) receive(channel, message).catch(console.error)
+    })
+    await once(channel, 'close')
+  } catch (error) {
+    console.warn(`The subscription failed: ${error}`)
+  }
+  setTimeout(subscribe, 200)
+}
+
+void subscribe()

@@ -1,58 +1,59 @@
-import { bind, call, consume, db, exchange, log, queue, sleep } from 'orrery'
-import type { Order, OrderPage } from './types.ts'
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Channel, Message } from 'amqplib'
+import { getChannel } from './broker.ts'
+import type { Order } from './contract.ts'
 
-/** Stores orders durably. It can receive an order repeatedly. */
-type Store = (orders: Order[]) => Promise<void>
+type Save = (orders: Order[]) => Promise<void>
 
-await db.migrate(`
-  create table initial_load (last_id text not null, is_done boolean not null);
-  insert into initial_load values ('', false);
-`)
+let hasLoaded = false
+export const isLoaded = (): boolean => hasLoaded
 
-/** Returns whether the initial load has finished. */
-export async function isLoaded(): Promise<boolean> {
-  return (await db.query('select is_done from initial_load')).rows[0].is_done
-}
-
-async function subscribeToOrders(): Promise<void> {
-  await exchange('sold', { type: 'fanout' })
-  await queue('reports.sold')
-  await bind('reports.sold', 'sold')
-}
-
-// [8] The cursor advances only after its page is stored, so a
-// crash can repeat a page but cannot skip one.
-async function loadOrders(store: Store): Promise<void> {
-  const { rows } = await db.query('select last_id from initial_load where not is_done')
-  let after: string | null = rows[0]?.last_id ?? null
-  while (after !== null) {
-    const page: OrderPage = await call('checkout', 'listOrders', { after }, { timeoutMs: 500 })
-    await store(page.orders)
-    await db.query('update initial_load set last_id = $1, is_done = $2 where not is_done', [
-      page.next ?? after,
-      page.next === null,
-    ])
-    after = page.next
+/** Passes every existing and future order to `save` at least once. */
+export async function followOrders(save: Save): Promise<void> {
+  try {
+    const channel = await getChannel()
+    // The queue collects events before the load starts, so an
+    // order that the load misses arrives as an event.
+    await channel.assertQueue('reports.sold', { durable: true })
+    await channel.bindQueue('reports.sold', 'sold', '')
+    if (!hasLoaded) await loadExistingOrders(save)
+    await channel.prefetch(10)
+    await channel.consume('reports.sold', (message) => {
+      if (message) receive(channel, message, save).catch(console.error)
+    })
+    await once(channel, 'close')
+  } catch (error) {
+    console.warn(`The order feed failed: ${error}`)
   }
+  setTimeout(() => followOrders(save), 200)
 }
 
-async function initialize(store: Store): Promise<void> {
-  for (let delayMs = 50; ; delayMs = Math.min(2 * delayMs, 400)) {
-    try {
-      // [7] The broker confirms the subscription before the load
-      // starts, so an order that the load misses arrives as an event.
-      await subscribeToOrders()
-      await loadOrders(store)
-      return
-    } catch (error) {
-      log('The initial load failed and will be retried:', String(error))
-      await sleep(delayMs)
-    }
+// A restart repeats the whole load. If there are many orders,
+// store `after` in a table and resume from there.
+async function loadExistingOrders(save: Save): Promise<void> {
+  let after = ''
+  while (true) {
+    const url = `http://checkout:3000/orders?${new URLSearchParams({ after })}`
+    const response = await fetch(url, { signal: AbortSignal.timeout(500) })
+    if (!response.ok) throw new Error(`Checkout responded with ${response.status}.`)
+    const page = (await response.json()) as Order[]
+    if (page.length === 0) break
+    await save(page)
+    after = page[page.length - 1]!.id
   }
+  hasLoaded = true
 }
 
-/** Passes every existing and future order to `store` at least once. Calls can overlap. */
-export function followOrders(store: Store): void {
-  consume('reports.sold', (order: Order) => store([order]))
-  void initialize(store)
+// A message that always fails is retried forever, so production
+// code also needs a dead-letter queue.
+async function receive(channel: Channel, message: Message, save: Save): Promise<void> {
+  try {
+    await save([JSON.parse(message.content.toString())])
+    channel.ack(message)
+  } catch (error) {
+    console.warn(`An order could not be saved: ${error}`)
+    await sleep(200)
+    channel.nack(message)
+  }
 }

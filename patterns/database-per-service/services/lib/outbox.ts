@@ -1,0 +1,34 @@
+// The lab "Transactional outbox" explains this file.
+import { db } from 'orrery'
+import type { PoolClient } from 'pg'
+import { getChannel } from './broker.ts'
+import { pool } from './database.ts'
+
+export async function startOutbox(): Promise<void> {
+  await db.migrate(`
+    create table outbox (
+      sequence bigint generated always as identity primary key,
+      payload jsonb not null
+    )`)
+  setTimeout(relay, 100)
+}
+
+export async function saveEvent(client: PoolClient, event: object): Promise<void> {
+  await client.query('insert into outbox (payload) values ($1)', [event])
+}
+
+async function relay(): Promise<void> {
+  try {
+    const channel = await getChannel()
+    const { rows } = await pool.query('select sequence, payload from outbox order by 1 limit 50')
+    for (const { sequence, payload } of rows) {
+      const options = { messageId: `sold-${sequence}`, persistent: true }
+      channel.publish('sold', '', Buffer.from(JSON.stringify(payload)), options)
+      await channel.waitForConfirms()
+      await pool.query('delete from outbox where sequence = $1', [sequence])
+    }
+  } catch (error) {
+    console.warn(`The relay failed: ${error}`)
+  }
+  setTimeout(relay, 100)
+}
