@@ -11,10 +11,10 @@ test('shows where edited code diverges from the pattern and compares the metrics
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await panes.variant('pattern')
-  // Add one statement per order at the end of the handler.
-  await panes.caretAfter("metric.count('stored')")
+  // Add one statement per order at the start of the handler.
+  await panes.caretAfter('await c.req.json()')
   await page.keyboard.press('Enter')
-  await page.keyboard.insertText("await db.query('select 1')")
+  await page.keyboard.insertText("await pool.query('select 1')")
   await expect(panes.status).toContainText('Saved')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()

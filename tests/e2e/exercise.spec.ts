@@ -12,12 +12,12 @@ const shipped = readFileSync(
   'utf8',
 )
 const marking =
-  "await db.query('update outbox set sent_at = now() where sequence = $1', [sequence])"
-const deleting = "await db.query('delete from outbox where sequence = $1', [sequence])"
+  "await pool.query('update outbox set sent_at = now() where sequence = $1', [sequence])"
+const deleting = "await pool.query('delete from outbox where sequence = $1', [sequence])"
 const right = shipped.replace(marking, deleting)
 const tooEarly = shipped
   .replace(`    ${marking}\n`, '')
-  .replace('    await resumeTrace(trace', `    ${deleting}\n    await resumeTrace(trace`)
+  .replace('    channel.publish(', `    ${deleting}\n    channel.publish(`)
 
 test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, async ({ orrery }) => {
   const viewport = { width: 1280, height: 720 }

@@ -97,7 +97,7 @@ async function runTheNaive(panes: AppPageObject): Promise<void> {
   await panes.waitForRunEnd()
   await expect(panes.checks.locator('li.failed')).toContainText([
     'every stored order is published',
-    'every stored order for a stocked item is shipped',
+    'every stored order is shipped',
   ])
 }
 
@@ -117,18 +117,18 @@ async function jumpToTheCrash(panes: AppPageObject): Promise<void> {
 
 async function edit(panes: AppPageObject): Promise<void> {
   const { page, code, status } = panes
-  await panes.caretAfter("metric.count('stored')")
+  await panes.caretAfter('await c.req.json()')
   await page.keyboard.press('Enter')
-  await page.keyboard.type('metric.')
+  await page.keyboard.type('Math.')
   const offered = page.locator('.suggest-widget .monaco-list-row')
-  await expect(offered.filter({ hasText: 'gauge' })).toBeVisible()
+  await expect(offered.filter({ hasText: 'abs' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Variant: Your code' })).toBeVisible()
-  await page.keyboard.type("gauge('last', 'five')")
+  await page.keyboard.type("max(987, 'five')")
   await expect(code.locator('.squiggly-error')).not.toHaveCount(0)
   await expect(code.getByRole('region', { name: 'Problems' })).toContainText('not assignable')
   for (const _ of "'five')") await page.keyboard.press('Backspace')
   await page.keyboard.type('5)')
-  await expect(panes.lines).toContainText("metric.gauge('last', 5)")
+  await expect(panes.lines).toContainText('Math.max(987, 5)')
   await expect(code.locator('.squiggly-error')).toHaveCount(0)
   await paste(page, "```ts\n; new URL('/orders', 'https://shop.example').\u200Bhref\n```")
   await panes.expectCode("5); new URL('/orders', 'https://shop.example').href")
@@ -167,13 +167,13 @@ async function runMine(panes: AppPageObject): Promise<void> {
 
 async function resetAndUndo(panes: AppPageObject): Promise<void> {
   const { page } = panes
-  await expect(panes.lines).toContainText("metric.gauge('last', 5)")
+  await expect(panes.lines).toContainText('Math.max(987, 5)')
   await page.getByRole('button', { name: 'Reset order.ts to the pattern' }).click()
-  await expect(panes.lines).not.toContainText("metric.gauge('last', 5)")
+  await expect(panes.lines).not.toContainText('Math.max(987, 5)')
   await expect(panes.lines).toContainText('create table outbox')
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(panes.lines).not.toContainText('create table outbox')
-  await expect(panes.lines).toContainText("metric.gauge('last', 5)")
+  await expect(panes.lines).toContainText('Math.max(987, 5)')
   await expect(panes.status).toContainText('Saved')
 }
 
@@ -187,6 +187,6 @@ async function findTheEdit(panes: AppPageObject): Promise<void> {
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(page.getByRole('button', { name: 'Your code', pressed: true })).toBeVisible()
   await panes.showLayout('Explore')
-  await expect(panes.lines).toContainText("metric.gauge('last', 5)")
+  await expect(panes.lines).toContainText('Math.max(987, 5)')
   await expect(page.getByRole('button', { name: 'Variant: Your code' })).toBeVisible()
 }

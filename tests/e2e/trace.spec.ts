@@ -17,7 +17,7 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
   const variables = trace.getByRole('region', { name: 'Variables' })
   const followed = button(/^Followed request/)
   const stepTo = async (code: string): Promise<void> => {
-    for (let steps = 0; steps < 20 && !(await line.innerText()).includes(code); steps++)
+    for (let steps = 0; steps < 40 && !(await line.innerText()).includes(code); steps++)
       await page.keyboard.press('F11')
     await expect(line).toContainText(code)
   }
@@ -28,22 +28,20 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
     await page.getByRole('searchbox').fill('o-503')
     await expect(page.getByRole('listbox', { name: 'Requests' }).getByRole('option')).toHaveCount(1)
     await page.keyboard.press('Enter')
-    await expect(line).toContainText("order = { id: 'o-503'")
+    await expect(followed).toHaveText('POST /orders o-503')
     const { at } = await app.event()
     await stepTo('insert into orders')
     await expect(trace.getByRole('table', { name: 'orders' })).toContainText(/o-503.*Not committed/)
     expect((await app.event()).at).toBeGreaterThan(at)
-    await variables.getByRole('button', { name: 'order', exact: true }).click()
-    await expect(button('Go to the last change of id')).toHaveCount(2)
+    await expect(variables).toContainText('o-503', { timeout: 60_000 })
     await button('Go to the last change of id').first().click()
-    await expect(line).toContainText('const { id, item, quantity } = order')
-    const { width } = (await line.locator('code').boundingBox())!
-    await line.locator('code').hover({ position: { x: width - 12, y: 8 } })
-    await expect(page.getByRole('tooltip')).toContainText("order = { id: 'o-503'")
+    await expect(line).toContainText('const { id, item, quantity } = await c.req.json()')
+    await line.locator('code').hover({ position: { x: 80, y: 8 } })
+    await expect(page.getByRole('tooltip')).toContainText("id = 'o-503'")
   })
 
   await test.step('a crash at the publication makes the relay publish again', async () => {
-    await page.keyboard.press('F5')
+    await stops.filter({ hasText: 'relay' }).click()
     await stepTo('publish(')
     while ((await button('Crash here').getAttribute('aria-disabled')) === 'true')
       await page.keyboard.press('F11')
@@ -51,13 +49,15 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
     await expect(stops).toContainText([
       'Commits rows in orders and outbox',
       'order crashes',
-      'Publishes order.created again',
+      'Publishes orders again',
       'Changes no row',
     ])
-    await expect(followed).toHaveText('placeOrder o-503')
+    await expect(followed).toHaveText('POST /orders o-503')
     await stops.filter({ hasText: 'Changes no row' }).first().click()
     await stepTo('0 === 0 is true')
-    await expect(trace.locator('[data-skipped=true]', { hasText: 'await ship(' })).toHaveCount(1)
+    await expect(
+      trace.locator('[data-skipped=true]', { hasText: 'insert into shipments' }),
+    ).toHaveCount(1)
     expect(await findAxeViolations(page, { within: '.trace-view' })).toEqual([])
     await button(/this request$/).click()
     await expect(line).toContainText('rowCount: 1')
@@ -66,11 +66,11 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
   await test.step('a line leads to its executions in other requests', async () => {
     await line.getByRole('button').click()
     await trace.getByRole('listbox', { name: /^Each execution/ }).press('Home')
-    await expect(followed).toHaveText('placeOrder o-501')
+    await expect(followed).toHaveText('POST /orders o-501')
     await button('Close').click()
     await button('Undo the crash').click()
     await expect(stops).toHaveCount(5)
-    await expect(followed).toHaveText('placeOrder o-503')
+    await expect(followed).toHaveText('POST /orders o-503')
   })
 
   await test.step('a span shows its statement and its line', async () => {

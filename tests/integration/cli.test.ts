@@ -467,7 +467,7 @@ describe('sql', () => {
       { name: 'n', type: 'bigint' },
       { name: 'none', type: 'text' },
     ])
-    expect(rows).toEqual([[18, null]])
+    expect(rows).toEqual([[17, null]])
     expect(at).toBeGreaterThan(500)
   })
 

@@ -105,7 +105,7 @@ test('compares edited code with the pattern that it is based on', async () => {
     path.join(repositoryRoot, 'patterns/transactional-outbox/services/order.ts'),
     'utf8',
   )
-  const edited = source.replace("metric.count('stored')", "metric.count('stored')\n  log('stored')")
+  const edited = source.replace('return c.json(', "console.log('stored')\n  return c.json(")
   writeFileSync(path.join(folder, 'order.ts'), edited)
   const { rows, divergence, a, b } = await runCompare('transactional-outbox', '--with-code', folder)
   expect([a.variant, b.variant, a.code, b.code]).toEqual(['pattern', 'pattern', null, folder])

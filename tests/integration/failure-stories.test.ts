@@ -1,4 +1,5 @@
 /** Tests the stories of real failures in labs that differ widely. */
+import { readReleasedLab } from '../support/released-lab.ts'
 import { afterAll, expect, test } from 'vitest'
 import { chooseView } from '../../app/analysis/story/choose-view.ts'
 import { formatStory } from '../../app/analysis/story/format-story.ts'
@@ -48,7 +49,7 @@ test.each([
   ['backpressure', 'size-the-queue', /^Unfinished requests ahead of it\s+2\d /],
   ['message-queue', 'honest-no', /^Orders still unfinished.*limit 10/s],
   ['message-queue', 'charge-once', /Count: 1\/2.*delivery 2.*Count: 2\/2.*fails here/s],
-  ['transactional-outbox', 'tidy-outbox', /\+ outbox sequence: 18.*update outbox set sent_at/s],
+  ['transactional-outbox', 'tidy-outbox', /\+ outbox sequence: 17.*update outbox set sent_at/s],
   [
     'content-delivery-network',
     'not-all-at-once',
@@ -116,7 +117,7 @@ test('a crash that ends a connection is shown, and an earlier success is not bla
 })
 
 test('the request that ends with the last event is part of the history', async () => {
-  const lab = readLabFiles(labsFolder, 'transactional-outbox')
+  const lab = readReleasedLab('transactional-outbox')
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const { rows } = tellStory(done, { event: 0, subject: 'o-503' })
   const { event } = rows.find(({ kind }) => kind === 'response')!
@@ -143,7 +144,7 @@ test('a curve shows what the check has counted, whatever its message says', asyn
 })
 
 test('a lab with explicit subjects has the same history for any message', async () => {
-  const { id, files } = readLabFiles(labsFolder, 'transactional-outbox')
+  const { id, files } = readReleasedLab('transactional-outbox')
   const checks = `import { always } from 'orrery'
 export const explicitSubjects = true
 export default [
@@ -163,7 +164,7 @@ export default [
 })
 
 test('without evidence, any sentence that cites the same values has the same history', async () => {
-  const lab = readLabFiles(labsFolder, 'transactional-outbox')
+  const lab = readReleasedLab('transactional-outbox')
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const check = done.result.checks.find(({ held }) => !held)!
   const { event } = tellStory(done, toStoryWitness(check)).rows[0]!
@@ -190,7 +191,7 @@ test('a long series shows its start and its end', async () => {
 })
 
 test('a crash belongs only to the history of the order that it interrupted', async () => {
-  const lab = readLabFiles(labsFolder, 'transactional-outbox')
+  const lab = readReleasedLab('transactional-outbox')
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const lost = tellStory(done, toStoryWitness(done.result.checks.find(({ held }) => !held)!))
   expect(format(lost)).toMatch(/of o-505.*\+ orders id: 'o-505'.*order crashes/s)

@@ -2,19 +2,17 @@
  * Queries finished runs in real lab processes. The database at an event must match the run's row
  * history, and no query may change the run.
  */
-import { fileURLToPath } from 'node:url'
+import { readReleasedLab } from '../support/released-lab.ts'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
 import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
-import { readLabFiles } from '../../workers/read-labs.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
-const lab = (id: string): LabFiles =>
-  readLabFiles(fileURLToPath(new URL('../../patterns', import.meta.url)), id)
+const lab = (id: string): LabFiles => readReleasedLab(id)
 
 let supervisor: Supervisor
 beforeAll(() => {

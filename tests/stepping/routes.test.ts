@@ -77,6 +77,14 @@ test.each(Object.entries(relays))(
   },
 )
 
+test('includes a relay that crashes before it has published the row', async () => {
+  const when = { side: 'before', point: 'publish', nth: 2 } as const
+  const crash: Fault = { kind: 'crash', target: 'app', when, restartAfterMs: 10 }
+  const { routes } = await recordApp(outbox + relays['a loop'], [crash])
+  const crashes = routes.map(({ stops }) => stops.filter(({ kind }) => kind === 'fault').length)
+  expect(crashes).toEqual([0, 1, 0])
+})
+
 test('follows a request through a crash and the second publication', async () => {
   const source = outbox + relays['a loop']
   const first = await recordApp(source)

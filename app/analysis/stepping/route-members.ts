@@ -3,6 +3,7 @@
  * that carries the origin's data on without a trace context, such as the relay of an outbox or a
  * batch.
  */
+import { StepPhase } from '../../model/protocol/step-recording.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { appendTo, readIntegers } from './recorded-steps.ts'
 import type { RowLinks, RowRead, RowWrite } from './row-links.ts'
@@ -136,10 +137,15 @@ export class RouteMemberFinder {
         this.#tree.listActions(step).some((row) => trace.kind(row) === kind)
       const writes = (step: number): boolean =>
         this.#rows.queriesByStep.get(step)?.some((query) => query.writes.length > 0) ?? false
+      const isCutOff = (step: number): boolean =>
+        steps.phase(step) === StepPhase.start &&
+        steps.finish(step) < 0 &&
+        steps.findCrashAfter(step) !== undefined
       // Another request continues this one only if it relays the row to the broker.
       const carriesOn =
         steps.ofFrame(read.step, 'request') === 0
-          ? found.some(
+          ? inOwnBlock.some(isCutOff) ||
+            found.some(
               (step) =>
                 isAction(step, EventKind.publish) || isAction(step, EventKind.send) || writes(step),
             )
