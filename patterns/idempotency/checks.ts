@@ -167,7 +167,7 @@ function findFailedRequests(run: Run): Witness[] {
 }
 
 /** Returns the total of all balances minus the total of all top-ups. */
-const measureExcessCredit = (run: Run): number =>
+export const measureExcessCredit = (run: Run): number =>
   sum(accounts.map((account) => getBalance(run, account))) -
   sum(listTopUps(run).map(({ amount }) => amount))
 

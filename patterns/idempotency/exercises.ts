@@ -15,6 +15,7 @@ import {
   isConfirmed,
   listArrivals,
   listTopUps,
+  measureExcessCredit,
   type TopUp,
 } from './checks.ts'
 
@@ -139,6 +140,7 @@ export default [
       ...[560, 600, 640].map(interruptTopUp),
       { name: 'crashes', scenario: 'three-top-ups', crashPoints: true },
     ],
+    targets: [{ title: 'Excess credits', atMost: 0, measure: measureExcessCredit }],
     skip: { scenarios: { 'late-retry': 'The task does not ask you to delete expired keys.' } },
     check: always('no top-up is credited twice', findDuplicateCredits, {
       id: 'key-and-credit-are-atomic',
