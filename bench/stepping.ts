@@ -46,7 +46,7 @@ function timeSteps(): Promise<Sample> {
     const { page } = await launchOnStartPage(app)
     await followLink(
       page,
-      '#transactional-outbox?variant=pattern&scenario=crash-between&seed=1&event=360',
+      '#transactional-outbox?variant=pattern&scenario=crash-between&seed=1&event=243',
     )
     await page.getByRole('region', { name: 'Variables' }).getByRole('button').first().waitFor()
     await page.waitForTimeout(3_000)

@@ -41,7 +41,7 @@ export const listFirstEvents = (run: Run): MessageView[] =>
   listEvents(run).filter(({ event, payload }) => findFirstEvent(run, payload?.id)?.event === event)
 
 const hasSequenceNumbers = (run: Run): boolean =>
-  listEvents(run).some(({ id }) => /^order-event-\d+$/.test(id))
+  run.events('execute').some(({ name }) => /create table outbox \(\s*sequence/.test(name))
 
 /** Returns the last statement of the request that stored an order. */
 function findStoreEvent(run: Run, id: string): number | undefined {
@@ -206,7 +206,7 @@ export default [
     'an event is published',
     (run) => {
       const first = listEvents(run)[0]
-      return first && { event: first.event, because: `the first event is ${first.id}` }
+      return first && { event: first.event, because: `the first event is for ${first.payload?.id}` }
     },
     { id: 'order-announced', role: 'demonstration' },
   ),
@@ -217,7 +217,12 @@ export default [
       const repeated = listEvents(run).find(
         ({ event, payload }) => findFirstEvent(run, payload?.id)?.event !== event,
       )
-      return repeated && { event: repeated.event, because: `${repeated.id} was published again` }
+      return (
+        repeated && {
+          event: repeated.event,
+          because: `${repeated.payload?.id} was published again`,
+        }
+      )
     },
     {
       id: 'event-sent-twice',

@@ -30,7 +30,8 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
     await page.keyboard.press('Enter')
     await expect(followed).toHaveText('POST /orders o-503')
     const { at } = await app.event()
-    await stepTo('insert into orders')
+    await stepTo('const { id, item, quantity }')
+    await stepTo("command: 'INSERT'")
     await expect(trace.getByRole('table', { name: 'orders' })).toContainText(/o-503.*Not committed/)
     expect((await app.event()).at).toBeGreaterThan(at)
     await expect(variables).toContainText('o-503', { timeout: 60_000 })
@@ -79,7 +80,7 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
     await expect(trace.getByRole('region', { name: 'Details of the span' })).toContainText(
       /on the critical path.*values \('o-503'/,
     )
-    await expect(line).toContainText('insert into orders')
+    await expect(line).toContainText('await client.query(')
     await button('Sequence').click()
     await expect(app.steps).toContainText('o-503')
     await expect(app.steps).not.toContainText('o-504')

@@ -18,8 +18,9 @@ await startOutbox()
 
 const app = new Hono()
 
-// Only this service can read the table. Other services see an
-// Order, which omits the invoice, in an event or in the API.
+// Each service logs in with its own PostgreSQL role, and only
+// this one may read the table. Other services see an Order, which
+// omits the invoice, in an event or in the API.
 app.post('/orders', async (c) => {
   const { id, item, amount } = await c.req.json<Order>()
   await transaction(async (client) => {

@@ -13,7 +13,8 @@ await db.migrate(`
   )`)
 
 // This service keeps its own copy of the orders. An order can
-// arrive twice, so the primary key drops duplicates.
+// arrive twice, so the primary key drops duplicates. If orders
+// could change, each would also need a version to compare.
 async function save(orders: Order[]): Promise<void> {
   await pool.query(
     `insert into sales (id, item, amount)
@@ -29,7 +30,7 @@ const app = new Hono()
 app.get('/report', async (c) => {
   const loaded = isLoaded()
   const { rows } = await pool.query(
-    `select item, count(*) as orders, sum(amount) as amount
+    `select item, count(*)::int as orders, sum(amount)::int as amount
      from sales group by item order by item`,
   )
   return c.json({ loaded, totals: rows })

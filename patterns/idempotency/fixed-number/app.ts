@@ -15,16 +15,16 @@ app.post('/top-ups', async (c) => {
       signal: AbortSignal.timeout(knob('timeoutMs')),
     }),
   )
-  if (current.status !== 200) return c.json(current.body, current.status)
-  const response = await retry(() =>
+  if (!current.ok) return current
+  const { balance } = (await current.json()) as { balance: number }
+  return retry(() =>
     fetch(url, {
       method: 'PUT',
       headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ account, balance: current.body.balance + amount }),
+      body: JSON.stringify({ account, balance: balance + amount }),
       signal: AbortSignal.timeout(knob('timeoutMs')),
     }),
   )
-  return c.json(response.body, response.status)
 })
 
 serve({ fetch: app.fetch, port: 3000 })

@@ -20,7 +20,8 @@ const app = new Hono()
 
 // The key, the credit, and the response commit together. The
 // primary key lets only one request claim a key, even if several
-// run concurrently.
+// run concurrently. A rollback cannot undo an external call, such
+// as a card charge, so that call would need a key of its own.
 app.post('/top-ups', async (c) => {
   const topUp = await readTopUp(c.req)
   const { account, key, amount } = topUp

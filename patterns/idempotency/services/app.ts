@@ -9,7 +9,7 @@ app.post('/top-ups', async (c) => {
   // The customer's device gives each form an ID. Every retry and
   // every resubmission of the form therefore has the same key.
   const { form = '', account, amount } = await c.req.json()
-  const response = await retry(() =>
+  return retry(() =>
     fetch('http://account:3000/top-ups', {
       method: 'POST',
       headers: {
@@ -20,7 +20,6 @@ app.post('/top-ups', async (c) => {
       signal: AbortSignal.timeout(knob('timeoutMs')),
     }),
   )
-  return c.json(response.body, response.status)
 })
 
 serve({ fetch: app.fetch, port: 3000 })

@@ -46,7 +46,9 @@ async function subscribe(): Promise<void> {
     const channel = await getChannel()
     await channel.prefetch(1)
     await channel.consume('shipping', (message) => {
+      // The message is null if the broker cancels the consumer.
       if (message) receive(channel, message).catch(console.error)
+      else channel.close().catch(console.error)
     })
     await once(channel, 'close')
   } catch (error) {

@@ -17,6 +17,7 @@ await db.migrate(`
 // One transaction stores the message ID and the shipment. A
 // duplicate finds its ID and changes nothing. A crash before the
 // commit stores neither, so the redelivery ships the order.
+// Delete old IDs once a duplicate can no longer arrive.
 async function ship(message: Message): Promise<void> {
   const { id, item, quantity } = JSON.parse(message.content.toString())
   await transaction(async (client) => {
@@ -54,7 +55,9 @@ async function subscribe(): Promise<void> {
     const channel = await getChannel()
     await channel.prefetch(1)
     await channel.consume('shipping', (message) => {
+      // The message is null if the broker cancels the consumer.
       if (message) receive(channel, message).catch(console.error)
+      else channel.close().catch(console.error)
     })
     await once(channel, 'close')
   } catch (error) {

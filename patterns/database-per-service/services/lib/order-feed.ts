@@ -6,6 +6,8 @@ import type { Order } from './contract.ts'
 
 type Save = (orders: Order[]) => Promise<void>
 
+/** The ID of the last order that the initial load has saved. */
+let after = ''
 let hasLoaded = false
 export const isLoaded = (): boolean => hasLoaded
 
@@ -20,7 +22,10 @@ export async function followOrders(save: Save): Promise<void> {
     if (!hasLoaded) await loadExistingOrders(save)
     await channel.prefetch(10)
     await channel.consume('reports.sold', (message) => {
+      // The message is null if the broker cancels the consumer.
+      // If it has deleted the queue, restart to load again.
       if (message) receive(channel, message, save).catch(console.error)
+      else channel.close().catch(console.error)
     })
     await once(channel, 'close')
   } catch (error) {
@@ -30,9 +35,8 @@ export async function followOrders(save: Save): Promise<void> {
 }
 
 // A restart repeats the whole load. If there are many orders,
-// store `after` in a table and resume from there.
+// store `after` in a table.
 async function loadExistingOrders(save: Save): Promise<void> {
-  let after = ''
   while (true) {
     const url = `http://checkout:3000/orders?${new URLSearchParams({ after })}`
     const response = await fetch(url, { signal: AbortSignal.timeout(500) })

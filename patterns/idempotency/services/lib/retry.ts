@@ -1,17 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { ContentfulStatusCode } from 'hono/utils/http-status'
 import { knob, metric } from 'orrery'
 
-// After a timeout, a broken connection, or a 5xx status, the
-// caller cannot tell whether the request took effect. Any other
-// response is final.
-export async function retry(send: () => Promise<Response>) {
+// After a timeout, a broken connection, or one of these statuses,
+// the caller cannot tell whether the operation took effect.
+const isTemporary = (status: number): boolean => status >= 500 || status === 408 || status === 429
+
+export async function retry(send: () => Promise<Response>): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     try {
       const response = await send()
-      const status = response.status as ContentfulStatusCode
-      const text = await response.text()
-      if (status < 500) return { status, body: JSON.parse(text) }
+      // The connection can also break while the body is read.
+      const body = (await response.text()) || null
+      const headers = { 'Content-Type': response.headers.get('Content-Type') ?? 'text/plain' }
+      const { status } = response
+      if (!isTemporary(status)) return new Response(body, { status, headers })
     } catch (error) {
       console.warn(`Attempt ${attempt} failed: ${error}`)
     }
@@ -19,5 +21,5 @@ export async function retry(send: () => Promise<Response>) {
     await sleep(Math.min(500, 25 * 2 ** attempt) * (1 + Math.random()))
     metric.count('retries')
   }
-  return { status: 504 as const, body: { error: 'The outcome is unknown.' } }
+  return Response.json({ error: 'The outcome is unknown.' }, { status: 504 })
 }
