@@ -80,7 +80,7 @@ function findIncorrectEvents(run: Run): Witness[] {
 }
 
 /** Finds events that were published ahead of an order that had already been accepted. */
-export function findOvertakingEvents(run: Run): Witness[] {
+function findOvertakingEvents(run: Run): Witness[] {
   const events = listFirstEvents(run)
   return events.flatMap(({ event, payload }, index) => {
     const sentMs = findRequest(run, payload?.id)?.sentMs ?? 0

@@ -1,6 +1,6 @@
 /**
  * Builds some parts of `electron.vite.config.ts` and records their inputs:
- * `node scripts/build/build-bundle.mjs main|preload|renderer …`. `build.mjs` runs this program, because
+ * `node build-bundle.mjs main|preload|renderer …`. `build.mjs` runs this program, because
  * electron-vite's own command always builds all three parts.
  */
 import path from 'node:path'

@@ -1,5 +1,5 @@
 /**
- * `node scripts/packaging/write-release-page.mjs [FOLDER]` writes `release.md` and `SHA256SUMS`, which list
+ * `node write-release-page.mjs [FOLDER]` writes `release.md` and `SHA256SUMS`, which list
  * the downloads in the folder with their platforms and checksums.
  */
 import { createHash } from 'node:crypto'

@@ -1,4 +1,4 @@
-/** Maintains and verifies the tables in `resources/released-ids`, which map released text to stable IDs. */
+/** Maintains the tables in `resources/released-ids`, which map released text to stable IDs. */
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'

@@ -85,8 +85,11 @@ async function stepThroughRun(panes: AppPageObject): Promise<void> {
   const rows = () => panes.table('orders').locator('tr.added.fresh')
   await panes.stepUntil(() => rows().first().isVisible())
   await expect(panes.table('outbox').locator('tr')).not.toHaveCount(0)
+  // The commit is in a module.
+  await page.getByRole('button', { name: 'Open the file at the playhead' }).click()
   await expect(code.locator('.mark-line').first()).toBeVisible()
   await expect(selected).toContainText(/insert|commit/)
+  await code.getByRole('tab', { name: 'order.ts' }).click()
 }
 
 async function runTheNaive(panes: AppPageObject): Promise<void> {

@@ -1,4 +1,4 @@
-/** Describes the package declarations that `scripts/build/library-types.ts` collects at build time. */
+/** Describes the package declarations that `scripts/build/library-types.ts` collects. */
 
 /** The declarations of one package and its dependencies. */
 export interface LibraryTypes {
