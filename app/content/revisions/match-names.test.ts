@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { LabRevision } from './lab-revision.ts'
 import { chooseRevisionByNames, type RequestedNames } from './match-names.ts'
 
 const released = `
@@ -8,7 +9,7 @@ const rewritten = `
   await db.migrate('create table outbox (id int)')
   // The stock is stored elsewhere.
   app.post('/orders', () => channel.publish('orders', 'order.created'))`
-const revisions = [
+const revisions: LabRevision[] = [
   {
     revision: 2,
     simulation: null,
