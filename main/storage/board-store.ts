@@ -216,7 +216,7 @@ export class BoardStore {
     return path.join(this.#folder, getSource(owner), name)
   }
 
-  /** Another editor's board becomes a backup that the user can restore, and a damaged file a copy. */
+  /** Another editor's board becomes a restorable backup, and a damaged file becomes a copy. */
   async #write(
     owner: BoardOwner,
     board: Board | null,

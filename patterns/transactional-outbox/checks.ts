@@ -56,7 +56,6 @@ export function findUnpublishedOrders(run: Run): Witness[] {
       event: findStoreEvent(run, id),
       subject: id,
       because: `${id} is stored, but 0 events were published for it; expected at least 1`,
-      subject: id,
     }))
 }
 
@@ -124,7 +123,6 @@ export default [
           event,
           subject: String(payload?.id),
           because: `${payload?.id} was published, but orders has 0 rows for it; expected 1`,
-          subject: payload?.id,
         }))
     },
     { id: 'every-announced-order-stored', role: 'invariant' },

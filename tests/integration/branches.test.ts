@@ -99,9 +99,12 @@ test.for(cases)(
       expect([row, fault, first > after]).toEqual([row, fault, true])
       if (fault.kind !== 'deliver') {
         diverged++
+        // A socket retransmits a dropped message, which is recorded as a delay.
+        const isOnSocket =
+          id === 'transactional-outbox' && [message.from, message.to].includes('broker')
         // The fault appears in the very next row, which shows that it hit the intended message.
         const expectedKind = {
-          drop: EventKind.drop,
+          drop: isOnSocket ? EventKind.delay : EventKind.drop,
           duplicate: EventKind.duplicate,
           delay: EventKind.delay,
         }[fault.kind]

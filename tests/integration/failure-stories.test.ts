@@ -1,5 +1,5 @@
 /** Tests the stories of real failures in labs that differ widely. */
-import { readReleasedLab } from '../support/released-lab.ts'
+
 import { afterAll, expect, test } from 'vitest'
 import { chooseView } from '../../app/analysis/story/choose-view.ts'
 import { formatStory } from '../../app/analysis/story/format-story.ts'
@@ -12,6 +12,7 @@ import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createPaymentLab } from '../fixtures/payment-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { readReleasedLab } from '../support/released-lab.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 const supervisor = createRealSupervisor()

@@ -235,6 +235,11 @@ test('grades hand-in files without options', { timeout }, async () => {
 
 test('does not pass an answer whose race tests could not run', { timeout }, async () => {
   await writeSolution('idempotency', 'store-key-atomically', 'races/student')
-  const grades = await grade('races', {}, ['--lab', 'idempotency', '--exercise', 'store-key-atomically'])
+  const grades = await grade('races', {}, [
+    '--lab',
+    'idempotency',
+    '--exercise',
+    'store-key-atomically',
+  ])
   expect(grades.student).toMatch(/^ungraded .*PostgreSQL/)
 })

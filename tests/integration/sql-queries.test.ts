@@ -2,7 +2,7 @@
  * Queries finished runs in real lab processes. The database at an event must match the run's row
  * history, and no query may change the run.
  */
-import { readReleasedLab } from '../support/released-lab.ts'
+
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
@@ -10,6 +10,7 @@ import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/s
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
 import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { readReleasedLab } from '../support/released-lab.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
