@@ -32,7 +32,7 @@ beforeAll(() => {
   // An answer is carried over unless its starting code has changed.
   const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
     name,
-    text.replace('// Charge here.', '// Charge the order here.'),
+    text.replace('// Charge here.', 'const attempts = 1'),
   ])
   const released = { revision: 1, simulation: 2, files: Object.fromEntries(files) }
   writeFileSync(archive, encodeLabArchive([released]))
