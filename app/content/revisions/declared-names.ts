@@ -22,7 +22,12 @@ export function containsName(text: string, name: string): boolean {
   return new RegExp(String.raw`(?<!\w)${escaped}(?!\w)`).test(text)
 }
 
-/** A real client receives a name as a string in any position, so every quoted name counts. */
+/**
+ * Code can pass a name through a variable, so any quoted name counts. With `amqplib`, that string
+ * can be a routing key, whereas the trace and the crash points use the name of the exchange.
+ */
 export function usesName(files: LabFileMap, name: string): boolean {
-  return listDeclaredNames(files).includes(name) || joinServiceCode(files).includes(`'${name}'`)
+  const code = joinServiceCode(files)
+  const isQuoted = code.includes(`'${name}'`) && !code.includes("from 'amqplib'")
+  return isQuoted || listDeclaredNames(files).includes(name)
 }

@@ -6,6 +6,7 @@ const released = `
   await db.migrate('create table outbox (id int, sent_at timestamptz); create table stock (id int)')
   handle('placeOrder', () => publish('order.created', metric.count('stored')))`
 const rewritten = `
+  import amqp from 'amqplib'
   await db.migrate('create table outbox (id int)')
   // The stock is stored elsewhere.
   app.post('/orders', () => channel.publish('orders', 'order.created'))`
@@ -27,14 +28,15 @@ const crashBefore = (point: string): RequestedNames => ({
 
 test.each<[RequestedNames, number]>([
   [{ query: 'select id from outbox' }, 2],
-  [{ query: "select sent_ms from messages where name = 'order.created'" }, 2],
+  [{ query: "select sent_ms from messages where name = 'order.created'" }, 1],
   [{ query: 'select * from unknown_table' }, 2],
   [{ query: 'select * from "order".stock' }, 1],
   [{ query: 'select sent_at from outbox' }, 1],
   [{ query: "select * from metrics where name = 'order.stored'" }, 1],
   [{ query: "select * from calls where method = 'placeOrder'" }, 1],
   [crashBefore('publish'), 2],
-  [crashBefore('publish:order.created'), 2],
+  [crashBefore('publish:order.created'), 1],
+  [crashBefore('publish:orders'), 2],
   [crashBefore('handle:placeOrder'), 1],
   [{ services: ['browser'] }, 2],
 ])('%j selects revision %i', async (names, revision) => {

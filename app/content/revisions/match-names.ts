@@ -134,7 +134,7 @@ function listCodeRequirements(
   )
   const request = [query, ...subjects].join('\n')
   if (request.trim() === '') return []
-  const declared = new Set(candidates.flatMap(({ files }) => listDeclaredNames(files)))
+  const declared = new Set(candidates.slice(1).flatMap(({ files }) => listDeclaredNames(files)))
   return [...declared]
     .filter((name) => containsName(request, name))
     .map((name) => ({ label: `name "${name}"`, inFiles: (lab) => usesName(lab, name) }))

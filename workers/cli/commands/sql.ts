@@ -41,7 +41,7 @@ const timePattern = /^\d+(\.\d+)?ms$/
 export async function executeSqlCommand(
   context: CliCommandContext,
   request: SqlRequest,
-  names: string = request.sql.match(/'[^']*'/g)?.join(' ') ?? '',
+  names: string = listTraceLiterals(request.sql),
 ): Promise<number> {
   const { terminal } = context
   const { service, at } = request
@@ -68,7 +68,7 @@ export async function executeSqlCommand(
   const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
-    const missing = /^(?:relation|column) (\S+) does not exist/.exec(message)?.[1]
+    const missing = /\b(?:relation|column) (\S+) does not exist/.exec(message)?.[1]
     if (missing !== undefined && !names.includes(missing)) {
       const query = `${names} ${missing}`
       const other = await resolveCliRun(context, request.run, { services: [service], query })
@@ -86,6 +86,12 @@ export async function executeSqlCommand(
   if (shownRows !== answer.rows) terminal.printError(rewordingNote)
   for (const note of answer.notes) terminal.printError(note)
   return error === null ? 0 : 1
+}
+
+/** In a query of the trace, a string can name a method, a topic, or a metric. */
+function listTraceLiterals(sql: string): string {
+  const readsTrace = /\b(?:events|messages|calls|spans|metrics)\b/i.test(sql)
+  return (readsTrace && sql.match(/'[^']*'/g)?.join(' ')) || ''
 }
 
 /** Returns the event that `--at` refers to. */

@@ -1,0 +1,40 @@
+/** Verifies that answers and commands from release 0.6.0 work after a lab has been rewritten. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
+import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
+import { resolveExerciseEdits } from '../../app/simulation/exercise/exercise-folder.ts'
+import { runOrreryCli } from '../support/build.ts'
+import { getReleasedRevision, readReleasedLab } from '../support/released-lab.ts'
+
+test.each([
+  ['transactional-outbox', 'repair-the-relay', 'order.ts'],
+  ['idempotency', 'one-key-per-top-up', 'app.ts'],
+  ['database-per-service', 'keep-the-contract', 'checkout.ts'],
+])('the released solution of %s/%s passes', async (lab, id, file) => {
+  const { files } = readReleasedLab(lab)
+  const exercise = { id, editable: [file] } as unknown as Exercise
+  const { start, solution } = resolveExerciseEdits(files, exercise)
+  const code = buildAnswerCode(files, { id, variant: 'pattern', ...(start && { start }) }, solution)
+  const folder = mkdtempSync(path.join(tmpdir(), 'orrery-released-answer-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(path.join(folder, file), code[file]!)
+  const { out } = await runOrreryCli('exercise', lab, id, '--code', folder, '--json')
+  expect(JSON.parse(out)).toMatchObject({ solved: true, revision: getReleasedRevision(lab) })
+})
+
+test('a query of a removed table uses the revision that has it', async () => {
+  const query = 'select count(*) from shipping.stock'
+  const { out, error } = await runOrreryCli('sql', 'transactional-outbox', query, '--csv')
+  expect(out).toBe('count\n3\n')
+  expect(error).toContain('Using archived revision 3')
+})
+
+test('a crash point that names a released topic still fires', async () => {
+  const when = { side: 'after', point: 'publish:order.created', nth: 2 }
+  const fault = JSON.stringify({ kind: 'crash', target: 'order', when })
+  const { out } = await runOrreryCli('run', 'transactional-outbox', '--fault', fault, '--watch')
+  expect(out).toMatch(/crash +after publish:order\.created 2/)
+})
