@@ -35,6 +35,7 @@ test('has no serious axe violations and no tiny text', async ({ orrery }) => {
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()
   await page.keyboard.press('F8')
+  await panes.code.getByRole('tab', { name: 'order.ts' }).click()
   await expect(panes.code.locator('.mark-line').first()).toBeVisible()
   await expectAccessible('a run, at its failed check')
   for (const view of ['Charts', 'Trace', 'Log', 'Compare']) {
@@ -130,12 +131,12 @@ test.describe('at 200% zoom', () => {
     await panes.pick('transactional-outbox')
     await panes.show('Code')
     // The editor shows the imports of order.ts or, after a run, the current line of shipping.ts.
-    await expect(panes.lines).toContainText(/publish|subscribe/, { timeout: 60_000 })
+    await expect(panes.lines).toContainText(/getChannel|transaction/, { timeout: 60_000 })
     await panes.show('Lesson')
     await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
     await expectNoClipping('Lesson')
     await panes.show('Code')
-    await expect(panes.lines).toContainText(/publish|subscribe/)
+    await expect(panes.lines).toContainText(/getChannel|transaction/)
     await expectNoClipping('Code')
     await panes.show('Run')
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()

@@ -18,7 +18,7 @@ export interface FieldTypes {
   table: FieldTable
 }
 
-const twoTo32 = 2 ** 32
+const twoTo32 = 0x1_0000_0000
 /** Converts floating-point numbers to and from their bytes. */
 const floats = new DataView(new ArrayBuffer(8))
 

@@ -40,7 +40,7 @@ function getTypeName(value: FieldValue): string {
   if (typeof value !== 'number') return typeof value === 'boolean' ? 'bool' : 'table'
   if (!Number.isInteger(value)) return 'double'
   const size = value < 0 ? -value - 1 : value
-  return size < 2 ** 7 ? 'byte' : size < 2 ** 15 ? 'short' : size < 2 ** 31 ? 'signedint' : 'long'
+  return size < 0x80 ? 'byte' : size < 0x8000 ? 'short' : size < 0x8000_0000 ? 'signedint' : 'long'
 }
 
 export function validateQueueDeclaration(method: AmqpMethod<'queue.declare'>): void {

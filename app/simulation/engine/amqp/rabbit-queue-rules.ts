@@ -32,7 +32,7 @@ const deathDescriptions: Readonly<Record<DeathReason, string>> = {
   delivery_limit: 'it has reached the delivery limit',
 }
 /** Subtracting this from a sequence number moves a message ahead of all ordinary ones. */
-const sequenceBand = 2 ** 40
+const sequenceBand = 0x100_0000_0000
 const noArguments: QueueArguments = {}
 
 export class RabbitQueueRules implements QueueRules {
