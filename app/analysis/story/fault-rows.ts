@@ -97,6 +97,10 @@ function touches(
     (trace.lane(lane).kind === 'broker' && step.notes.some((note) => note.kind === 'undelivered'))
   if (involved.some((step) => step.event < to && (isOpen(step) || step.endEvent > from)))
     return true
+  // A real client that cannot connect to the broker leaves no step, only a failed request.
+  const failsMeanwhile = (step: Step) => step.isError && from < step.event && step.event < to
+  if (kind === 'crash' && trace.lane(lane).kind === 'broker' && steps.some(failsMeanwhile))
+    return true
   const cause = index.findStep(from)
   if (cause !== undefined && steps.includes(cause)) return true
   if (from > harmEvent) return false

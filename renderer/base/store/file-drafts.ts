@@ -2,6 +2,7 @@
 
 import { hashText } from '../../../app/analysis/formats/text-hash.ts'
 import { OrreryError } from '../../../app/contract/errors.ts'
+import { delayPageLeave } from './save-on-page-leave.ts'
 
 /** Sends a text to the main process. `baseHash` is null if the file did not exist. */
 export type SaveDraftCallback = (baseHash: string | null) => Promise<unknown>
@@ -100,6 +101,7 @@ export class FileDraftTracker {
       unsent.map(([key]) => {
         const request = this.#send(key).finally(() => this.#inFlight.delete(request))
         this.#inFlight.add(request)
+        delayPageLeave(request)
         return request
       }),
     )
