@@ -24,7 +24,8 @@ test('has no serious axe violations and no tiny text', async ({ orrery }) => {
         await panes.waitForRender()
         expect.soft(await findAxeViolations(page), `${where} (${theme})`).toEqual([])
       }
-      expect.soft(await findTinyText(page), where).toEqual([])
+      // A chart is scaled for a moment after its pane has been resized.
+      await expect.poll(() => findTinyText(page), { message: where }).toEqual([])
     })
 
   await expect(panes.labs).toContainText('Traffic')
