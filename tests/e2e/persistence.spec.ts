@@ -129,7 +129,7 @@ test('previews an import, allows canceling it, and reports its backup', async ({
   await test.step('canceling the preview changes nothing', async () => {
     const dialog = await chooseImport(page, exported)
     const list = (name: string) => dialog.getByRole('list', { name }).getByRole('listitem')
-    await expect(list('Conflicts that keep your version')).toHaveText([
+    await expect(dialog.locator('.data-conflict code')).toHaveText([
       'answers.json',
       'notes/saga.md',
     ])
