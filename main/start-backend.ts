@@ -15,6 +15,7 @@ import type { DesktopHandlers } from './handlers/desktop.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
 import { LabRepository } from './labs/lab-repository.ts'
 import { readRecordedRun } from './labs/recorded-runs.ts'
+import { findShippedRun } from './labs/shipped-recordings.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
 import { AtomicWriter } from './storage/atomic-writer.ts'
 import { StudyStore } from './storage/flashcard-store.ts'
@@ -62,7 +63,9 @@ export function startBackend(options: BackendOptions): OrreryBackend {
     clock: systemClock,
     idleMs: idleReleaseMs,
     findRecordedRun: usesRecordedRuns
-      ? (spec) => readRecordedRun(recordedRunsFolder, spec, options.bundledPostgres)
+      ? (spec) =>
+          readRecordedRun(recordedRunsFolder, spec, options.bundledPostgres) ??
+          findShippedRun(options.patternsFolder, spec, options.bundledPostgres)
       : null,
   })
   const createWriter = () =>

@@ -37,7 +37,7 @@ export function findServerVersion(bundledPostgres?: string): string | null {
   return findMachinePostgres(machine)?.version ?? null
 }
 
-export function readStoredRun(folder: string, spec: RunSpec): StoredRun | null {
+function readStoredRun(folder: string, spec: RunSpec): StoredRun | null {
   try {
     return deserialize(gunzipSync(readFileSync(path.join(folder, getRecordedRunName(spec)))))
   } catch {
@@ -56,15 +56,19 @@ export function readRecordedRun(
 ): RecordedRun | null {
   const stored = readStoredRun(folder, spec)
   if (stored === null) return null
-  const { trace, done, serverVersion } = stored
+  const { serverVersion } = stored
   if (
     serverVersion !== null &&
     serverVersion !== (findServerVersion(bundledPostgres) ?? serverVersion)
   )
     return null
-  // The arrays are views of the whole file, which Electron would otherwise send with each of them.
+  return copyArrays(stored)
+}
+
+/** The arrays are views of the whole file, which Electron would send with each of them. */
+export function copyArrays({ trace, done, ...run }: RecordedRun): RecordedRun {
   return {
-    ...stored,
+    ...run,
     trace: trace.map((part) => ({
       ...part,
       columns: new Uint8Array(part.columns),
@@ -72,6 +76,25 @@ export function readRecordedRun(
     })),
     done: { ...done, messages: new Uint8Array(done.messages ?? []) },
   }
+}
+
+/** Executes a run and its queries. Returns null if the run has an error. */
+export async function captureRun(
+  supervisor: Supervisor,
+  spec: RunSpec,
+  queries: readonly string[],
+): Promise<RecordedRun | null> {
+  const trace: TracePart[] = []
+  const done = await supervisor.run(spec, (report) => {
+    if (report.type === 'trace') trace.push(report)
+  }).done
+  if (done.result.error !== null) return null
+  const answers = new Map<string, SqlQueryResult>()
+  for (const sql of new Set(queries)) {
+    const answer = await supervisor.query(done.run, spec, { service: null, at: null, sql, rows: 2 })
+    if (answer.problem === null && answer.rows.length === 1) answers.set(sql, answer)
+  }
+  return { trace, done, answers }
 }
 
 /** Executes a run and stores it. Returns false and stores nothing if the run has an error. */
@@ -82,22 +105,11 @@ export async function recordRun(
   serverVersion: string | null,
   queries: readonly string[] = [],
 ): Promise<boolean> {
-  const trace: TracePart[] = []
-  const done = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.push(report)
-  }).done
-  if (done.result.error !== null) return false
-  const answers = new Map<string, SqlQueryResult>()
-  for (const sql of new Set(queries)) {
-    const answer = await supervisor.query(done.run, spec, { service: null, at: null, sql, rows: 2 })
-    if (answer.problem === null && answer.rows.length === 1) answers.set(sql, answer)
-  }
+  const run = await captureRun(supervisor, spec, queries)
+  if (run === null) return false
   const file = path.join(folder, getRecordedRunName(spec))
   mkdirSync(folder, { recursive: true })
-  writeFileSync(
-    `${file}.tmp`,
-    gzipSync(serialize({ trace, done, answers, serverVersion } satisfies StoredRun)),
-  )
+  writeFileSync(`${file}.tmp`, gzipSync(serialize({ ...run, serverVersion } satisfies StoredRun)))
   renameSync(`${file}.tmp`, file)
   return true
 }

@@ -24,7 +24,9 @@ const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'car
  * a revision, and a copy of the lab does not have them.
  */
 export const isCatalogFile = (path: string): boolean =>
-  /^(?:charts\.json|record\.json|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(path)
+  /^(?:charts\.json|record\.json|recordings\.br|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(
+    path,
+  )
 
 const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
 const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)

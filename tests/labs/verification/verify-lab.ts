@@ -6,6 +6,7 @@ import { isDeepTestRun, isThoroughTestRun } from '../../support/test-scope.ts'
 import { type LabPart, listChangedParts } from './changed-parts.ts'
 import { checkChartData, checkChartNames, checkDrawings } from './check-figures.ts'
 import { checkContent, checkCourseNotes, checkLesson } from './check-lesson.ts'
+import { checkRecordings } from './check-recordings.ts'
 import * as robustness from './check-robustness.ts'
 import { checkScenarios } from './check-scenarios.ts'
 import { executeGoldenRuns } from './golden-runs.ts'
@@ -125,6 +126,8 @@ export function findLabProblems(
       const entries = used.map((id) => [id, rejections[id]!] as const)
       writeLabRecord(lab.id, { runs, rejections: Object.fromEntries(entries) })
     }
+    if (session.isOnServer && problems.size === 0)
+      await run(() => checkRecordings(supervisor, session, renews !== undefined))
     return [...problems]
   })
 }
