@@ -39,7 +39,7 @@ export const promiseTexts = {
     lab: 'transactional-outbox',
   },
   reached: {
-    name: 'Each of {loop} gets its change in {target} within {limit}.',
+    name: '{target} is updated for every row of {loop} within {limit}.',
     hint: outboxAdvice,
     lab: 'transactional-outbox',
   },
@@ -79,7 +79,7 @@ export const promiseTexts = {
     lab: 'delivery-semantics',
   },
   winner: {
-    name: 'Only one rival wins a row of {target}.',
+    name: 'If several requests claim the same row of {target}, only one succeeds.',
     hint: 'Rivals can all pass a separate read before any of them writes, even in a transaction at the default isolation level. Check in the write itself, and do not cache its result. In code, `select … for update` on an existing row or serializable isolation also works.',
     lab: 'write-conflicts',
   },

@@ -188,7 +188,7 @@ export const commandTable = [
   { id: 'file-at-playhead', group: 'Code', keys: [], scope: 'window' },
   { id: 'next-variant', group: 'Code', keys: ['v'], scope: 'window' },
   { id: 'compare', group: 'Code', keys: ['c'], scope: 'window' },
-  { id: 'maximize-code', group: 'Code', keys: ['F9'], scope: 'anywhere' },
+  { id: 'maximize-code', group: 'Code', keys: [isMacOS ? 'F4' : 'F9'], scope: 'anywhere' },
   { id: 'sdk-reference', group: 'Code', keys: ['Shift+F1'], scope: 'anywhere' },
   { id: 'next-file', group: 'Code', keys: ['Alt+PageDown'], scope: 'anywhere' },
   { id: 'previous-file', group: 'Code', keys: ['Alt+PageUp'], scope: 'anywhere' },

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { t } from '../i18n/translate.ts'
 import { type CommandDefinition, commandTable } from './command-table.ts'
 import {
@@ -19,6 +19,16 @@ test('has no duplicate chords, command IDs, or labels', () => {
   expect(new Set(ids).size).toBe(ids.length)
   const labels = commandTable.map(({ id }) => t(`actions.${id}`))
   expect(new Set(labels).size).toBe(ids.length)
+})
+
+test('has no duplicate chords on macOS', async () => {
+  vi.doMock('../../platform.ts', () => ({ isMacOS: true }))
+  onTestFinished(() => vi.doUnmock('../../platform.ts'))
+  vi.resetModules()
+  const onMacOS = await import('./command-table.ts')
+  const chords = onMacOS.commandTable.flatMap<string>(({ keys }) => keys)
+  expect(chords).toContain('Shift+F9')
+  expect(chords).toEqual([...new Set(chords)])
 })
 
 test('defines only chords that a key press can produce', () => {
