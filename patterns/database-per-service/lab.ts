@@ -12,7 +12,8 @@ import {
 } from 'orrery'
 
 const loadEndMs = 1_600
-const endMs = 3_000
+/** After a late crash, the reports service needs time to repeat its whole initial load. */
+const endMs = 4_000
 
 /** The history contains no cameras, so the first camera order adds a row to the report. */
 const items = ['lens', 'mount', 'tripod', 'camera']
