@@ -9,15 +9,31 @@ import { AppPageObject } from './panes.ts'
 const canRun = installedPostgresBinaries !== null && process.platform !== 'win32'
 test.skip(!canRun, 'The mock needs a POSIX shell and a PostgreSQL installation to link to.')
 
+const hideServers = (folder: string) => ({
+  ORRERY_POSTGRES: '',
+  ORRERY_SYSTEM_POSTGRES: '0',
+  PATH: folder,
+  XDG_CACHE_HOME: folder,
+})
+
+test('shows the later runs of the lesson without a server', async ({ orrery }) => {
+  const env = hideServers(orrery.folder)
+  const page = await orrery.open('#acid-transactions', { env, isCold: false })
+  const figure = page.locator('figure[data-run]').first()
+  await expect(figure).toHaveAttribute('data-run', /naive/)
+  await new AppPageObject(page).note.getByRole('button', { name: /^Skip/ }).first().click()
+  await expect(async () => {
+    await page.keyboard.press('j')
+    await expect(figure).not.toHaveAttribute('data-run', /naive/, { timeout: 500 })
+  }).toPass()
+  await expect(figure.locator('.figure-drawing')).toBeVisible()
+  await expect(page.locator('.install-postgres')).toBeHidden()
+})
+
 test('installs a missing server by keyboard and then runs the lab', async ({ orrery }) => {
   const { folder } = orrery
   orrery.preferExplore()
-  const env = {
-    ORRERY_POSTGRES: '',
-    ORRERY_SYSTEM_POSTGRES: '0',
-    PATH: folder,
-    XDG_CACHE_HOME: folder,
-  }
+  const env = hideServers(folder)
   const page = await orrery.open('#acid-transactions', {
     env,
     viewport: { width: 1280, height: 720 },
