@@ -1,34 +1,20 @@
-/** Records a page as a GIF with FFmpeg. A fake clock makes the frames even on any machine. */
+/** Joins screenshots of a page into a GIF with FFmpeg. */
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 
-const frameMs = 100
+const frameMs = 500
 
 export class AnimationRecorder {
   readonly #page: Page
   readonly #folder: string
   #frameCount = 0
 
-  /** The page must have loaded after `page.clock.install()`. The frames are kept in `folder`. */
+  /** The frames are kept in `folder`. */
   constructor(page: Page, folder: string) {
     this.#page = page
     this.#folder = folder
-  }
-
-  async stopClock(): Promise<void> {
-    await this.#page.clock.pauseAt(Date.now() + 10_000)
-    // Monaco times each key press, but the fake clock stores no measurements.
-    await this.#page.evaluate('void (performance.getEntriesByName = () => [{ duration: 0 }])')
-  }
-
-  /** Advances the clock without recording, slowly enough for the backend to answer. */
-  async skip(durationMs: number): Promise<void> {
-    for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += frameMs) {
-      await this.#page.clock.runFor(frameMs)
-      await this.#page.waitForTimeout(500)
-    }
   }
 
   /** Shows the current frame for the given time. */
@@ -42,17 +28,12 @@ export class AnimationRecorder {
   async click(target: Locator): Promise<void> {
     const mark = (outline: string) =>
       target.evaluate(({ style }, outline) => void Object.assign(style, { outline }), outline)
+    await target.scrollIntoViewIfNeeded()
     await mark('4px solid orange')
     await this.hold(500)
     await mark('')
-    // Waiting for a stable element would need the clock.
-    await target.click({ force: true })
+    await target.click()
     await this.#page.mouse.move(0, 0)
-  }
-
-  /** Advances the clock without recording until the target appears. */
-  async skipTo(target: Locator): Promise<void> {
-    while (!(await target.isVisible())) await this.skip(frameMs)
   }
 
   save(file: string): void {

@@ -11,48 +11,35 @@ import { AppPageObject } from './panes.ts'
 const getImagePath = (name: string): string => path.join(e2eRepositoryRoot, 'docs', 'images', name)
 
 test('the animation of a course page', async ({ orrery }) => {
-  const chapter = '#/courses/cloud-patterns/transactional-outbox'
-  const page = await orrery.open(`${chapter}?section=three-problems-and-their-solutions`, {
+  const page = await orrery.open('#/courses/cloud-patterns/transactional-outbox', {
     colorScheme: 'light',
     reducedMotion: 'reduce',
     viewport: { width: 1440, height: 810 },
-    beforeLoad: (page) => page.clock.install(),
   })
   const recorder = new AnimationRecorder(page, orrery.folder)
   const stage = page.locator('.course-stage')
   const getButton = (name: string) => stage.getByRole('button', { name, exact: true })
-  const time = stage.getByRole('slider', { name: 'Time in the figure' })
-  // The lines are recorded first, so that the animation does not wait for them.
-  await time.waitFor()
-  await getButton('Trace').click()
-  await page.locator('.step-variable').first().waitFor()
-  await getButton('Figure').click()
-  await page.mouse.move(0, 0)
-  await time.waitFor()
-  await recorder.stopClock()
-  await recorder.hold(2_500)
-
-  const clickAndShow = async (target: Locator, durationMs: number) => {
-    await recorder.click(target)
-    await recorder.skip(600)
+  const note = page.locator('.course-note.current')
+  const figure = stage.locator('.figure-drawing')
+  const values = stage.locator('.step-variable').first()
+  const show = async (result: Locator, durationMs: number) => {
+    await result.waitFor()
+    // Monaco colors the code when the window is idle.
+    await page.waitForTimeout(3_000)
     await recorder.hold(durationMs)
   }
-  await clickAndShow(getButton('Trace'), 2_000)
-  await clickAndShow(stage.locator('.trace-stop').nth(1), 700)
-  for (let step = 0; step < 4; step++) await clickAndShow(getButton('Next line'), 700)
-  // These stops are the relay, its crash, the shipment, and the duplicate.
-  for (const stop of [3, 4, 5, 7]) await clickAndShow(stage.locator('.trace-stop').nth(stop), 1_300)
-  await recorder.click(page.locator('.course-note.current').getByText('Show the change'))
-  await recorder.skipTo(getButton('Apply and run'))
-  await recorder.hold(2_000)
+  await show(figure, 3_500)
+  await recorder.click(note.getByRole('button', { name: 'It is stored and never shipped.' }))
+  await show(figure, 3_000)
+  await recorder.click(getButton('Trace'))
+  await show(values, 3_000)
+  await recorder.click(note.locator('.course-try button').first())
+  await show(getButton('Apply and run'), 4_000)
   await recorder.click(getButton('Apply and run'))
-  await recorder.skipTo(page.locator('.result-headline'))
-  await recorder.skip(2_000)
-  await recorder.hold(3_000)
-  await clickAndShow(getButton('Figure'), 500)
-  await time.press('End')
-  await recorder.skip(600)
-  await recorder.hold(3_000)
+  await show(stage.locator('.result-headline'), 3_500)
+  await recorder.click(getButton('Figure'))
+  await stage.getByRole('slider', { name: 'Time in the figure' }).press('End')
+  await show(figure, 3_500)
   recorder.save(getImagePath('course.gif'))
 })
 
