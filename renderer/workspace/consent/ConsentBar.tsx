@@ -22,7 +22,7 @@ export function ConsentBar() {
   if (request === null) return null
   const { kind, files } = request
   return (
-    <section className="consent-bar" aria-label={t('consent.viewOnly')}>
+    <section className="message-bar" aria-label={t('consent.viewOnly')}>
       <Icon name="warning" size={14} />
       <p role="status">
         <b>{t('consent.viewOnly')}</b> {t('consent.contains', { kind })} {t('consent.warning')}

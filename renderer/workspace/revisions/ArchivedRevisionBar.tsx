@@ -3,7 +3,6 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import { switchLabRevision } from './switch-revision.ts'
-import './revisions.css'
 
 /** The bar that appears above the panes while they show an archived revision of a lab. */
 export function ArchivedRevisionBar() {
@@ -19,7 +18,7 @@ export function ArchivedRevisionBar() {
   const { revision, current } = revisions
   const explanation = hasEdits ? t('revisions.editsAreKept') : t('revisions.hasBeenUpdated')
   return (
-    <section className="revision-bar" aria-label={t('revisions.archivedVersion')}>
+    <section className="message-bar" aria-label={t('revisions.archivedVersion')}>
       <p role="status">
         <b>{t('revisions.archivedVersion')}</b> {t('revisions.displayed', { revision })}{' '}
         {current === null ? t('revisions.noLongerShipped') : explanation}
