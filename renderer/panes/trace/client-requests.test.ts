@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest'
-import { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
-import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { indexTrace } from '../../../tests/fixtures/indexed-trace.ts'
 import { arrangeRequests, listClientRequests } from './client-requests.ts'
 
-const indexes = new IndexedTrace()
-const writer = parseTestTraceToWriter(`
+const indexes = indexTrace(`
   load shop · service order · service stock
   100  shop   arrive →order place
   110  order  send   →stock take <1 #1
@@ -14,8 +12,6 @@ const writer = parseTestTraceToWriter(`
   800  shop   resume →order place =4
   900  shop   send   →order place
 `)
-for (const part of writer.parts()) indexes.trace.append(part)
-indexes.indexRows(() => false)
 
 test('lists the requests of loads with their first outcome', () => {
   expect(listClientRequests(indexes, 7)).toEqual([

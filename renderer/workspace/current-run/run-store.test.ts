@@ -79,6 +79,13 @@ function done(
   return { type: 'done', run, result, series: [], shapes: [], changes: [] }
 }
 
+async function finishRun(): Promise<void> {
+  await fixture.begin(1)
+  for (const part of writer.parts()) fixture.send('trace', part)
+  fixture.send('done', done(1))
+  fixture.settle()
+}
+
 test('follows a run to its end and then moves to the first failed check', async () => {
   await fixture.begin(1)
   expect(fixture.store.state.phase).toBe('running')
@@ -174,10 +181,7 @@ test('reports an error message for a rejected start and for a failed run', async
 })
 
 test('keeps the previous run and reports the error when a run cannot start', async () => {
-  await fixture.begin(1)
-  for (const part of writer.parts()) fixture.send('trace', part)
-  fixture.send('done', done(1))
-  fixture.settle()
+  await finishRun()
   fixture.store.seek(3)
   const problem = { code: 'syntax', message: 'order.ts, line 3: a value is missing.' } as const
   const { indexes, tables } = fixture.store.state
@@ -211,10 +215,7 @@ test('keeps the previous run and reports the error when a run cannot start', asy
 })
 
 test('steps by event and by visible step', async () => {
-  await fixture.begin(1)
-  for (const part of writer.parts()) fixture.send('trace', part)
-  fixture.send('done', done(1))
-  fixture.settle()
+  await finishRun()
   const { store } = fixture
   store.first()
   const visitedRows = [store.state.cursorRow]
@@ -234,10 +235,7 @@ test('steps by event and by visible step', async () => {
 })
 
 test('plays at the selected speed, skips idle time, and pauses at the end', async () => {
-  await fixture.begin(1)
-  for (const part of writer.parts()) fixture.send('trace', part)
-  fixture.send('done', done(1))
-  fixture.settle()
+  await finishRun()
   const { store } = fixture
   store.setSpeed(0.01)
   store.seek(1)
@@ -282,10 +280,7 @@ test('hides covered rows until playback reaches them', async () => {
 })
 
 test('uncovers the whole run when the reveal is paused', async () => {
-  await fixture.begin(1)
-  for (const part of writer.parts()) fixture.send('trace', part)
-  fixture.send('done', done(1))
-  fixture.settle()
+  await finishRun()
   const { store } = fixture
   store.cover(2)
   store.revealUpTo(5)

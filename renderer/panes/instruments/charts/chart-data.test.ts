@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
-import { parseTestTraceToWriter } from '../../../../tests/fixtures/trace.ts'
+import { indexTrace } from '../../../../tests/fixtures/indexed-trace.ts'
 import {
   formatMetricLabel,
   formatSeriesLabels,
@@ -14,13 +13,6 @@ import {
   getSortedQuantile,
 } from './latency-distribution.ts'
 import { assignLineStyles } from './line-styles.ts'
-
-function indexTrace(text: string): IndexedTrace {
-  const indexes = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text).parts()) indexes.trace.append(part)
-  indexes.indexRows(() => false)
-  return indexes
-}
 
 test('measures the latency of external requests and excludes rejected ones', () => {
   const calls = Array.from({ length: 40 }, (_, i) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
 import { TableHistory } from '../../../../app/model/trace/indexes/table-history.ts'
-import { parseTestTraceToWriter } from '../../../../tests/fixtures/trace.ts'
+import { indexTrace } from '../../../../tests/fixtures/indexed-trace.ts'
 import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
 import {
   findUnsentMessage,
@@ -12,13 +12,6 @@ import {
   getMessageLabelId,
 } from './map-state.ts'
 import { buildTablePreview } from './table-previews.ts'
-
-function indexTrace(text: string): IndexedTrace {
-  const readings = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text).parts()) readings.trace.append(part)
-  readings.indexRows(() => false)
-  return readings
-}
 
 const readings = indexTrace(`
   load shop · service server#1 · service server#2 · broker broker

@@ -1,15 +1,7 @@
 import { expect, test } from 'vitest'
-import { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
-import { parseTestTraceToWriter } from '../../../../tests/fixtures/trace.ts'
+import { indexTrace } from '../../../../tests/fixtures/indexed-trace.ts'
 import { getTimelineActivityInRange, scanTimelineActivity } from './lane-activity.ts'
 import { findTimeRangeAroundRow, panTimeRange, zoomTimeRange } from './time-window.ts'
-
-function indexTrace(text: string): IndexedTrace {
-  const indexes = new IndexedTrace()
-  for (const part of parseTestTraceToWriter(text).parts()) indexes.trace.append(part)
-  indexes.indexRows(() => false)
-  return indexes
-}
 
 test('ends work when its instance crashes, and marks calls to a crashed instance as refused', () => {
   const indexes = indexTrace(`
