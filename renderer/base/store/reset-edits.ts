@@ -20,7 +20,7 @@ import { getWorkspaceEdits, withWorkspaceEdits } from './workspaces.ts'
  * Discards the user's edits to one file or to the active workspace, which deletes the modules that
  * the user created. {@link undoUserEditsReset} restores them, and the main process keeps a backup.
  */
-export async function resetUserEdits(file?: string, { isSilent = false } = {}): Promise<void> {
+export async function resetUserEdits(file?: string): Promise<void> {
   const before = labStore.get()
   if (!isLabOpen(before)) return
   const { contents, edits, exercise } = before
@@ -54,7 +54,6 @@ export async function resetUserEdits(file?: string, { isSilent = false } = {}): 
     return
   }
   updateLabFiles({ edits: remaining, removed, revision: getNextLabRevision(), saving: 'saved' })
-  if (isSilent) return
   const deleted = Object.keys(removed).filter((name) => isUserAddedModule(contents, removed, name))
   const message =
     file === undefined ? describeReset(deleted.length) : describeFileReset(file, deleted.length > 0)

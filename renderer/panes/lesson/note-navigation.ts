@@ -16,7 +16,7 @@ type LessonTabId = 'lesson' | 'cards' | 'own' | 'sources'
  */
 export type LessonScrollTarget =
   | { readonly selector: string; readonly focus?: boolean }
-  | { readonly text: string; readonly showsRun?: boolean }
+  | { readonly text: string }
 
 /** The open tab and its scroll target. Setting a new target object repeats the scroll. */
 export const lessonNavigationStore = createStore<{

@@ -26,7 +26,6 @@ import {
   showLessonTab,
 } from '../../panes/lesson/note-navigation.ts'
 import {
-  goToLessonRunAnchor,
   resumeLessonFollowMode,
   revealLessonElement,
   useLessonScrollSync,
@@ -224,7 +223,5 @@ export function useScrollToTarget(box: React.RefObject<HTMLElement | null>): voi
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()
     if ('text' in target) flash(element)
-    const moment = element.closest<HTMLElement>('[data-moment]')?.dataset.moment
-    if ('text' in target && target.showsRun && moment) goToLessonRunAnchor(Number(moment))
   }, [target, box])
 }
