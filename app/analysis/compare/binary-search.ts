@@ -2,7 +2,7 @@
  * Returns the number of items that are less than or equal to `item`. The array must be sorted in
  * ascending order.
  */
-export function countSortedAtMost(items: Int32Array, item: number): number {
+export function countSortedAtMost(items: ArrayLike<number>, item: number): number {
   let low = 0
   let high = items.length
   while (low < high) {

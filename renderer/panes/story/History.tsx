@@ -143,7 +143,7 @@ function listMarks({ names, values, subject, rows }: Story): string[] {
 }
 
 /** Highlights the values that the message mentions. */
-function highlight(text: string, marks: readonly string[]): ReactNode {
+export function highlightValues(text: string, marks: readonly string[]): ReactNode {
   if (marks.length === 0) return text
   const pattern = new RegExp(`(${marks.map((mark) => createNamePattern(mark).source).join('|')})`)
   let offset = 0
@@ -175,7 +175,7 @@ function Step(props: {
           {pill && (
             <span lang="en">
               <b>{row.label}</b>
-              {highlight(pill.slice(row.label.length), marks)}
+              {highlightValues(pill.slice(row.label.length), marks)}
             </span>
           )}
           <i
@@ -187,11 +187,11 @@ function Step(props: {
       <div className="story-text" style={{ marginLeft: textPx }}>
         {label + detail + result !== '' && (
           <span className="story-data" lang="en">
-            <b>{label}</b> {highlight(detail, marks)}{' '}
+            <b>{label}</b> {highlightValues(detail, marks)}{' '}
             {result && (
               <em data-error={isError}>
                 {'⇒\u00a0'}
-                {highlight(result, marks)}
+                {highlightValues(result, marks)}
               </em>
             )}
           </span>
@@ -199,7 +199,7 @@ function Step(props: {
         {commits.length > 0 && (
           <span className="story-commits" title={t('story.committed')}>
             {commits.map((text) => (
-              <span key={text}>{highlight(text, marks)}</span>
+              <span key={text}>{highlightValues(text, marks)}</span>
             ))}
           </span>
         )}

@@ -1,5 +1,6 @@
 /** Lays out a diagram with dagre. All coordinates are in pixels. */
 import { Graph as DagreGraph, layout, type Point } from '@dagrejs/dagre'
+import { moveToward } from '../../figure/parts/geometry.ts'
 import type { DiagramEdge, DiagramGraph, DiagramNode } from './parse.ts'
 
 /** A node with its center and size. */
@@ -217,18 +218,12 @@ function wrapLabel(text: string, maxLength: number): string[] {
 /** Converts a polyline to a rounded SVG path that stops just before its last point. */
 function createPath(points: readonly Point[]): string {
   const corners = points.slice(1, -1).map((corner, index) => {
-    const start = moveToward(corner, points[index]!, cornerPx)
-    const end = moveToward(corner, points[index + 2]!, cornerPx)
+    const start = moveToward(corner, points[index]!, cornerPx, 0.5)
+    const end = moveToward(corner, points[index + 2]!, cornerPx, 0.5)
     return `L${formatPoint(start)}Q${formatPoint(corner)} ${formatPoint(end)}`
   })
-  const tip = moveToward(points.at(-1)!, points.at(-2)!, arrowGap)
+  const tip = moveToward(points.at(-1)!, points.at(-2)!, arrowGap, 0.5)
   return `M${formatPoint(points[0]!)}${corners.join('')}L${formatPoint(tip)}`
-}
-
-/** Moves a point toward another by `distance`, but not past their midpoint. */
-function moveToward(from: Point, to: Point, distance: number): Point {
-  const share = Math.min(0.5, distance / Math.hypot(to.x - from.x, to.y - from.y))
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
 }
 
 const formatPoint = ({ x, y }: Point) => `${x.toFixed(1)} ${y.toFixed(1)}`

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { createNamePattern } from '../../../../app/analysis/story/find-terms.ts'
 import { getActivityLetter } from '../../../../app/analysis/story/format-story.ts'
 import type { Story } from '../../../../app/model/protocol/story-types.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { t } from '../../../base/i18n/translate.ts'
+import { highlightValues } from '../../../panes/story/History.tsx'
 import { Band } from '../drawing/Lane.tsx'
 import type { Moment, Remark } from '../model/condense-story.ts'
 
@@ -14,11 +14,7 @@ const tones = ['subject', 'other', 'third']
 /** Marks the values that the failure's message mentions, except instances and plain words. */
 function highlight(text: string, { values, names }: Story): ReactNode {
   const marks = [...names, ...values].filter((name) => !/#|^[a-z]+$/.test(name))
-  if (marks.length === 0) return text
-  const pattern = new RegExp(`(${marks.map((mark) => createNamePattern(mark).source).join('|')})`)
-  return text
-    .split(pattern)
-    .map((part, index) => (index % 2 === 0 ? part : <mark key={index}>{part}</mark>))
+  return highlightValues(text, marks)
 }
 
 /** Draws one row of a history. `children` are the lines of the machines, and `xs` lie on them. */

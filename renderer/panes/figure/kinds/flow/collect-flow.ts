@@ -92,14 +92,3 @@ export function collectFlow(reader: TraceReader): FlowData {
   const lists = { nodes: [...nodes.values()], edges: [...edges.values()] }
   return { ...lists, requests: [...requests.values()], lastEvent }
 }
-
-/** Returns the number of events in a sorted list that are at most `row`. */
-export function countUpTo(events: readonly number[], row: number): number {
-  let [low, high] = [0, events.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (events[middle]! <= row) low = middle + 1
-    else high = middle
-  }
-  return low
-}

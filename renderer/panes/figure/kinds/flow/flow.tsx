@@ -1,5 +1,6 @@
 /** Requests travel between the services, above the latency of each request. */
 import { useMemo } from 'react'
+import { countSortedAtMost } from '../../../../../app/analysis/compare/binary-search.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
 import { LatencyDots, ScaleLine } from '../../parts/charts.tsx'
@@ -10,7 +11,7 @@ import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, Title } from '../../parts/text.tsx'
 import { TrackLabel } from '../../parts/tracks.tsx'
-import { countUpTo, type FlowData, type FlowEdge, type FlowNode } from './collect-flow.ts'
+import type { FlowData, FlowEdge, FlowNode } from './collect-flow.ts'
 import { layOutFlow } from './lay-out-flow.ts'
 
 const maxDotsPerEdge = 10
@@ -25,7 +26,7 @@ export const flow: FigureKind<FlowData> = {
     if (sent.length > 0) return t('flowFigure.summary', { sent: sent.length, ...counts })
     const count = nodes
       .filter(({ kind }) => kind === 'service' || kind === 'broker')
-      .reduce((sum, { messages }) => sum + countUpTo(messages, frame.row), 0)
+      .reduce((sum, { messages }) => sum + countSortedAtMost(messages, frame.row), 0)
     return count === 0 ? t('flowFigure.idle') : t('flowFigure.noRequests', { count })
   },
   choosePeriod: ({ lastEvent }, run) =>
@@ -40,7 +41,10 @@ function FlowDrawing({ data, frame }: DrawingProps<FlowData>) {
       layOutFlow(data, { x: marginPx, y: 6, width: width - 2 * marginPx, height: chartTop - 34 }),
     [data, width, chartTop],
   )
-  const busiest = Math.max(1, ...data.edges.map(({ messages }) => countUpTo(messages, frame.row)))
+  const busiest = Math.max(
+    1,
+    ...data.edges.map(({ messages }) => countSortedAtMost(messages, frame.row)),
+  )
   return (
     <>
       {data.edges.map((edge) => (
@@ -63,7 +67,7 @@ function FlowDrawing({ data, frame }: DrawingProps<FlowData>) {
 
 function Edge(props: { edge: FlowEdge; route: readonly Point[]; busiest: number; frame: Frame }) {
   const { edge, route, busiest, frame } = props
-  const count = countUpTo(edge.messages, frame.row)
+  const count = countSortedAtMost(edge.messages, frame.row)
   const recent = edge.messages
     .slice(Math.max(0, count - 200), count)
     .filter((event) => frame.depart(event) < 1)
@@ -101,8 +105,8 @@ function Edge(props: { edge: FlowEdge; route: readonly Point[]; busiest: number;
 }
 
 function Node({ node, box, frame }: { node: FlowNode; box: Box; frame: Frame }) {
-  const count = countUpTo(node.messages, frame.row)
-  const failed = countUpTo(node.failures, frame.row)
+  const count = countSortedAtMost(node.messages, frame.row)
+  const failed = countSortedAtMost(node.failures, frame.row)
   const down = node.instances.filter((name) => frame.getOutage(name) === 'crash')
   const isDatabase = node.kind === 'database'
   const totals = {
