@@ -97,5 +97,4 @@ test('creates a card from a failed run and replays the failure as its answer', a
   await card.press('Space')
   await expect(page.getByText('The run continues when you answer')).toBeHidden()
   await expect(card).toContainText('is published')
-  if (process.env.ORRERY_SHOTS) await page.screenshot({ path: `${process.env.ORRERY_SHOTS}/c.png` })
 })

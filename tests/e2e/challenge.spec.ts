@@ -48,16 +48,11 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
   }
   const readFile = (name: string) =>
     readFileSync(path.join(orrery.dataFolder, 'workspace/challenge-url-shortener', name), 'utf8')
-  const screenshot = async (name: string) => {
-    const folder = process.env.ORRERY_SHOTS
-    if (folder) await page.screenshot({ path: path.join(folder, `challenge-${name}.png`) })
-  }
   const expectAccessible = async (within: string) =>
     expect.soft(await findAxeViolations(page, { within })).toEqual([])
   const submit = async (verdict: string) => {
     await button('Submit').click()
     await expect(brief.getByRole('progressbar')).toBeVisible()
-    await screenshot('judging')
     await expect(brief.getByRole('heading', { name: verdict })).toBeVisible({ timeout: 240_000 })
   }
   const form = page.getByRole('dialog', { name: /^Settings of/ })
@@ -114,7 +109,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(map).toContainText('CDN')
     await form.getByRole('button', { name: 'Close' }).click()
     await expect(map).toContainText('Over the budget')
-    await screenshot('architecture')
     await expectAccessible('.board')
     await button('Add block').click()
     await page.getByRole('menuitem', { name: /^blocks\/cache.ts Keeps recently used/ }).click()
@@ -150,7 +144,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     // With reduced motion, this goes to the end of the traffic, where the queue is longest.
     await button('Play the trial').click()
     await expect(map).toContainText(/\d+ waiting/)
-    await screenshot('failure')
     await expectAccessible('.challenge')
     await expectAccessible('.board')
     await button('Save Figure').click()
@@ -161,7 +154,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     const titles = page.locator('.chart figcaption b')
     await expect(titles.nth(0)).toContainText('Latency of each API method')
     await expect(titles.nth(1)).toHaveText('Utilization of each machine')
-    await screenshot('charts')
     await button('Back to my design').click()
     await expect(button('Submit')).toBeVisible()
     await brief.getByText('What used api').click()
@@ -182,7 +174,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(bills).toHaveText(new RegExp(`55${baseBill}\\d+$`))
     await expect(map.getByRole('region', { name: 'Reference design' })).toContainText('/s')
     await brief.getByRole('heading', { name: 'Stage 1 passed' }).scrollIntoViewIfNeeded()
-    await screenshot('passed')
     await brief.getByText('Reference design', { exact: true }).first().click()
     await brief.getByText('system.ts', { exact: true }).click()
     await expect(brief).toContainText("entry: '")
@@ -208,7 +199,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await brief.locator('summary', { hasText: 'Reference design' }).click()
     await expect(brief).toContainText(getPlainStart(explanation))
     await expect(brief).toContainText(debrief.followUps[0]!.question)
-    await screenshot('hints')
   })
 
   await test.step('a pass under an earlier platform version remains, with its label', async () => {

@@ -8,17 +8,13 @@ test('evaluates comparisons on request and opens one of their runs', async ({ or
   const page = await orrery.open('#gateway-aggregation?variant=pattern')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
 
   const { checks } = panes
   await checks.getByRole('button', { name: 'run comparisons' }).click()
   const claim = checks.getByRole('listitem').filter({ hasText: 'a third of the calls' })
   await expect(claim).toContainText('phone 3', { timeout: 60_000 })
   await expect(claim).toContainText('gateway 1')
-  if (process.env.ORRERY_SHOTS) {
-    await page.screenshot({ path: `${process.env.ORRERY_SHOTS}/comparisons.png` })
-  }
 
   await claim.getByRole('button', { name: 'open phone' }).click()
   // The opened run has different comparisons, which have not been evaluated yet.

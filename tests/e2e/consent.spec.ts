@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { openAbout } from './about-dialog.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot, type OrreryTestApp } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -15,11 +16,6 @@ const foreignShop = `${readShipped('services/shop.ts')}${marker}\n`
 
 const getApprovalBar = (page: Page): Locator => page.getByRole('region', { name: 'View only' })
 const getReplayStatus = (page: Page): Locator => page.locator('.replay-line [role="status"]')
-
-async function screenshot(page: Page, name: string): Promise<void> {
-  const folder = process.env.ORRERY_SHOTS
-  if (folder) await page.screenshot({ path: path.join(folder, `consent-${name}.png`) })
-}
 
 /** Saves a run of the retry lab with modified code, as another user would. */
 function saveForeignReplay({ folder }: OrreryTestApp): string {
@@ -34,8 +30,7 @@ function saveForeignReplay({ folder }: OrreryTestApp): string {
 }
 
 async function importFiles(page: Page, files: Record<string, string>): Promise<void> {
-  await page.getByRole('button', { name: 'Help', exact: true }).click()
-  await page.getByRole('menuitem', { name: /About/ }).click()
+  await openAbout(page)
   const buffer = Buffer.from(JSON.stringify({ orrery: 'data', format: 1, files }))
   const loaded = page.waitForEvent('load')
   await new AppPageObject(page).chooseFile(
@@ -76,14 +71,12 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     for (const tab of ['Charts', 'Trace', 'Log', 'Compare']) {
       await panes.show(tab)
     }
-    await screenshot(page, 'replay')
   })
 
   await test.step('neither typing nor Run approves the code', async () => {
     await expectReadOnly(panes)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(page.getByText(/has not been approved/).first()).toBeVisible()
-    await screenshot(page, 'replay-refused')
     expect(readdirSync(path.join(orrery.dataFolder, 'workspace'))).toEqual([])
     await bar.getByRole('button', { name: 'Close replay' }).click()
     await expect(bar).toHaveCount(0)
@@ -96,7 +89,6 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     const dialog = page.getByRole('dialog', { name: 'Code that needs your approval' })
     await expect(dialog.locator('.added')).toHaveText(`+ ${marker}`)
     await expect(dialog.locator('.consent-files')).toBeFocused()
-    await screenshot(page, 'replay-diff')
     await page.keyboard.press('Tab')
     await expect(dialog.getByRole('button', { name: 'Run their code' })).toBeFocused()
     await page.keyboard.press('Enter')
@@ -141,7 +133,6 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
 
   await test.step('the Labs page lists the pending labs', async () => {
     await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Your labs')
-    await screenshot(page, 'home')
   })
 
   await test.step('one lab is discarded', async () => {
@@ -155,7 +146,6 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await go('#my-retry')
     await expect(bar).toContainText('This lab contains imported code')
     await expectReadOnly(panes)
-    await screenshot(page, 'lab')
     await bar.getByRole('button', { name: 'View code' }).click()
     const dialog = page.getByRole('dialog')
     await expect(dialog.locator('.added')).toHaveText(`+ ${marker} in my-retry`)
@@ -164,15 +154,13 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await dialog.getByRole('button', { name: 'Approve their code' }).click()
     await expect(bar).toHaveCount(0)
     await panes.waitForLab()
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
+    await panes.run()
   })
 
   await test.step('workspace files are discarded, and Undo does not approve them', async () => {
     await go('#retry')
     await expect(bar).toContainText('Your workspace for this lab')
     await expectReadOnly(panes)
-    await screenshot(page, 'workspace')
     await bar.getByRole('button', { name: 'Discard files' }).click()
     await expect(bar).toHaveCount(0)
     // Until this notice appears, Undo can still belong to the lab that was discarded earlier.
@@ -189,7 +177,6 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     // The user's cards follow the lab's cards, and the list wraps around.
     await page.getByRole('button', { name: 'Previous card' }).click()
     await expect(bar).toContainText('This card contains imported code')
-    await screenshot(page, 'card')
     await bar.getByRole('button', { name: 'Run their code' }).click()
     await page.getByRole('button', { name: 'Show the run' }).click()
     await page.getByRole('button', { name: 'Code', exact: true }).click()

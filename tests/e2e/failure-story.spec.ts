@@ -1,17 +1,9 @@
-/** A failed exercise and a failed design show the history of their subject. */
-import path from 'node:path'
-import type { Page } from '@playwright/test'
 import { findAxeViolations } from './axe.ts'
 import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1440, height: 900 } })
-
-async function screenshot(page: Page, name: string): Promise<void> {
-  const folder = process.env.ORRERY_SHOTS
-  if (folder) await page.screenshot({ path: path.join(folder, `story-${name}.png`) })
-}
 
 test('a failed exercise leads to its code, its run, and its moment', async ({ orrery }) => {
   const page = await orrery.open('#two-phase-commit')
@@ -26,7 +18,6 @@ test('a failed exercise leads to its code, its run, and its moment', async ({ or
   await expect(history).toContainText(/coordinator crashes.*'prepared' → 'aborted'/)
   await expect(history.locator('[data-kind=harm]')).toBeInViewport()
   await expect(app.code.locator('.line-note.fail')).toHaveCount(0)
-  await screenshot(page, 'solve')
   expect.soft(await findAxeViolations(page, { within: '.solve-failed-run' })).toEqual([])
   await history
     .getByRole('button', { name: /^bank\.ts:/ })
@@ -43,12 +34,10 @@ test('a failed exercise leads to its code, its run, and its moment', async ({ or
     .first()
     .click()
   await expect(history).toBeVisible()
-  await screenshot(page, 'explore')
 
   await app.showLayout('Solve')
   await page.getByRole('button', { name: 'Figure', exact: true }).click()
   await expect(page.locator('.solve-moment figure')).toContainText('t-502')
-  await screenshot(page, 'moment')
 })
 
 const deletesRow = `import { db, handle } from 'orrery'
@@ -70,7 +59,6 @@ test('a failed design shows what happened to the key between two requests', asyn
   await page.getByRole('button', { name: 'Submit' }).click()
   const history = page.getByRole('list', { name: /^History of/ })
   await expect(history).toContainText(/shorten.*delete from links.*shorten/, { timeout: 240_000 })
-  await screenshot(page, 'challenge')
   await page.getByRole('button', { name: 'Show all machines' }).click()
   await expect(page.locator('.board-caption')).toContainText('got the codes')
 })

@@ -4,8 +4,6 @@ import path from 'node:path'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 
-const folder = process.env.ORRERY_SHOTS
-
 test('opens each search result at its location from any page', async ({ orrery }) => {
   orrery.preferExplore()
   const data = orrery.dataFolder
@@ -28,7 +26,6 @@ test('opens each search result at its location from any page', async ({ orrery }
 
   await search('stripe idempotency-key')
   await expect(first).toContainText('Stripe accepts an Idempotency-Key')
-  if (folder) await page.screenshot({ path: `${folder}/find-light.png` })
   await page.keyboard.press('Enter')
   const highlight = page.getByRole('article', { name: 'Lesson' }).locator('.found')
   await expect(highlight).toContainText('Stripe')
@@ -48,7 +45,6 @@ test('opens each search result at its location from any page', async ({ orrery }
   await expect(field).toBeHidden()
   await search('order')
   await expect(first).toBeVisible()
-  if (folder) await page.screenshot({ path: `${folder}/find-dark.png` })
 })
 
 test('opens a term at its explanation and keeps predictions hidden', async ({ orrery }) => {
@@ -63,8 +59,7 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
     await page.keyboard.press('Control+k')
     await field.fill(query)
   }
-  const checkDialog = async (name: string) => {
-    if (folder) await page.screenshot({ path: `${folder}/find-${name}.png` })
+  const checkDialog = async () => {
     expect(await findAxeViolations(page, { within: '.palette' })).toEqual([])
   }
 
@@ -86,10 +81,9 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
 
   await field.fill('2PC')
   await expect(first).toContainText('Two-phase commit')
-  await checkDialog('term')
+  await checkDialog()
   await field.fill('idempetency')
   await expect(first).toContainText('Did you mean “idempotency”?')
-  if (folder) await page.screenshot({ path: `${folder}/find-suggestion.png` })
 
   await page.emulateMedia({ colorScheme: 'dark' })
   // No lesson explains this term, so the dialog shows its definition.
@@ -98,7 +92,7 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   await page.keyboard.press('Enter')
   const definition = dialog.getByRole('article', { name: 'Distributed denial of service' })
   await expect(definition).toBeFocused()
-  await checkDialog('definition')
+  await checkDialog()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await expect(field).toBeFocused()

@@ -14,8 +14,7 @@ test('keeps a run across a restart and replays it identically', async ({ orrery 
   await page.keyboard.press('ControlOrMeta+End')
   await page.keyboard.type('// tried on Tuesday')
   await expect(panes.status).toContainText('Saved')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await orrery.quit()
 
   page = await orrery.open('#/labs')

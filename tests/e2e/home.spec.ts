@@ -1,6 +1,7 @@
 /** Tests the main pages, the next step, and resuming. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { exportAllData, openAbout } from './about-dialog.ts'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
@@ -87,10 +88,6 @@ test('leads along the path and resumes each lab, also after an import', async ({
   })
 
   const file = path.join(orrery.folder, 'all.json')
-  const openAbout = async () => {
-    await button('Help').click()
-    await page.getByRole('menuitem', { name: /About/ }).click()
-  }
   await test.step('an export restores the plan and the unfinished exercise', async () => {
     await page.evaluate(() => location.assign('#rate-limiting?exercise=one-count'))
     await expect(button(/^Check my solution/)).toBeVisible()
@@ -98,10 +95,8 @@ test('leads along the path and resumes each lab, also after an import', async ({
     await expect
       .poll(() => readFileSync(path.join(orrery.dataFolder, 'preferences.json'), 'utf8'))
       .toContain('one-count')
-    await openAbout()
-    const saving = page.waitForEvent('download')
-    await button('Export all data').click()
-    await (await saving).saveAs(file)
+    const download = await exportAllData(page)
+    await download.saveAs(file)
     await orrery.quit()
     write('preferences.json', {})
     page = await orrery.open()
@@ -110,7 +105,7 @@ test('leads along the path and resumes each lab, also after an import', async ({
         .or(link(/^Start Large/))
         .first(),
     ).toBeVisible()
-    await openAbout()
+    await openAbout(page)
     await new AppPageObject(page).chooseFile(file, () => button(/^Import data/).click())
     await button(/^Import \d+ files?$/).click()
     await button('Close and reload').click()

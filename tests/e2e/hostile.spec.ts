@@ -70,8 +70,7 @@ test('stays responsive with runaway code, and Stop always works', async ({ orrer
 
   await test.step('the next run succeeds', async () => {
     await panes.variant('pattern')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
+    await panes.run()
     await expect(panes.checks.locator('li.failed')).toHaveCount(0)
   })
   console.log(`longest time without a frame: ${measured.join(', ')}`)

@@ -22,8 +22,7 @@ test('supports the main workflow without a mouse', async ({ orrery }) => {
   await test.step('search selects a variant and a scenario', async () => {
     await panes.choose('show store then publish')
     await panes.choose('crash before publishing')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
+    await panes.run()
     await expect(checks.locator('li.failed')).toHaveCount(2)
   })
 

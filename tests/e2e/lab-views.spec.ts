@@ -53,8 +53,7 @@ test('a clock fault can be added in the dialog', async ({ orrery }) => {
   await dialog.getByRole('textbox', { name: /^Step/ }).fill('-2500')
   await dialog.getByRole('textbox', { name: /^Drift/ }).fill('-200')
   await page.keyboard.press('Tab')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await expect(
     page.getByText(/steps back by 2\.5\ss and starts to run 200 ppm slow/).first(),
   ).toBeVisible()

@@ -4,8 +4,6 @@ import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-const screenshots = process.env.ORRERY_SHOTS
-
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 const checkout = `import * as cockatiel from 'cockatiel'
@@ -45,9 +43,6 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
   await panes.variant('pattern')
   const problems = panes.code.getByRole('region', { name: 'Problems' })
   const suggestions = page.locator('.suggest-widget .monaco-list-row')
-  const capture = async (name: string) => {
-    if (screenshots) await page.screenshot({ path: `${screenshots}/libraries-${name}.png` })
-  }
 
   await test.step('the type checker starts without library types', async () => {
     await panes.replaceCode("import { sleep } from 'orrery'\nawait sleep('long')\n")
@@ -59,14 +54,12 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.type("import * as cockatiel from '")
     await expect(suggestions.filter({ hasText: 'drizzle-orm/pg-core' })).toBeVisible()
-    await capture('packages')
     await page.keyboard.type('cock')
     await expect(suggestions).toHaveText(['cockatiel'])
     await page.keyboard.press('Tab')
     await page.keyboard.press('End')
     await page.keyboard.type('\ncockatiel.circ')
     await expect(suggestions.filter({ hasText: 'circuitBreaker' }).first()).toBeVisible()
-    await capture('completions')
     expect(requestedTypes).toEqual(['cockatiel'])
     await page.keyboard.press('Escape')
   })
@@ -76,7 +69,6 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     await expect(problems).toContainText("Type 'string' is not assignable")
     await panes.lines.getByText('circuitBreaker').hover()
     await expect(page.locator('.monaco-hover').getByText('CircuitBreakerPolicy')).toBeVisible()
-    await capture('hover')
     await pasteCode(panes, checkout)
     await expect(problems).toHaveCount(0)
   })
@@ -97,7 +89,6 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     }
     // The interval lets the editor follow the cursor to another file.
     await expect.poll(stepAndCheck, { intervals: [200] }).toContain("call('payments',")
-    await capture('step')
   })
 
   await test.step('a sweep of the code finds no violation', async () => {
@@ -107,7 +98,6 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     await dialog.getByLabel('Seeds', { exact: true }).and(dialog.locator('input')).fill('5')
     await dialog.getByRole('button', { name: 'Search' }).click()
     await expect(dialog).toContainText(/\d+ runs: all checks passed\./, { timeout: 90_000 })
-    await capture('sweep')
     await page.keyboard.press('Escape')
     await expect(dialog).toBeHidden()
   })
@@ -117,7 +107,6 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     await exercise.enter()
     await pasteCode(panes, checkout.replace("knob('timeoutMs')", '120'))
     expect(await exercise.grade()).toMatch(/^Solved/)
-    await capture('exercise')
   })
   expect(requestedTypes).toEqual(['cockatiel'])
 })

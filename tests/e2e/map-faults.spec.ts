@@ -16,8 +16,7 @@ test('injects faults and restores the last run after a restart', async ({ orrery
   const panes = new AppPageObject(page)
   const { bar } = panes
   await panes.waitForLab()
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   const item = (name: string | RegExp) => page.getByRole('menuitem', { name, exact: true })
   const shipping = bar.locator('[data-map-node="service:shipping"] [role=option]')
   const markers = getMarkers(page)

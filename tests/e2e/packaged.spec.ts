@@ -2,9 +2,9 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Page } from '@playwright/test'
 import manifest from '../../package.json' with { type: 'json' }
 import { readLabRecords } from '../labs/verification/lab-records.mjs'
+import { exportAllData, openAbout } from './about-dialog.ts'
 import { packagedApp } from './electron.ts'
 import { ExercisePageObject } from './exercise-page.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
@@ -45,11 +45,6 @@ const listProcessGroup = (group: number): string[] =>
   execFileSync('ps', ['-A', '-o', 'pgid=,stat=,comm='], { encoding: 'utf8' })
     .split('\n')
     .filter((line) => new RegExp(`^\\s*${group}\\s+[^Z\\s]`).test(line))
-
-async function openAbout(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Help', exact: true }).click()
-  await page.getByRole('menuitem', { name: /About/ }).click()
-}
 
 function defineWindowTest(): void {
   test('supports a study session', async ({ orrery, getDisplay }) => {
@@ -100,8 +95,7 @@ function defineWindowTest(): void {
     await test.step('run the ACID lab on the bundled server', async () => {
       await panes.open('acid-transactions')
       await panes.variant('pattern')
-      await page.keyboard.press('ControlOrMeta+Enter')
-      await panes.waitForRunEnd()
+      await panes.run()
       await panes.show('Checks')
       await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
       await expect(panes.checks.locator('li.failed')).toHaveCount(0)
@@ -118,10 +112,8 @@ function defineWindowTest(): void {
     })
 
     await test.step('export the data', async () => {
-      await openAbout(page)
-      const downloading = page.waitForEvent('download')
-      await page.getByRole('button', { name: 'Export all data' }).click()
-      await (await downloading).saveAs(exportFile)
+      const download = await exportAllData(page)
+      await download.saveAs(exportFile)
       expect(await first.close(), first.process.output).toBe(0)
     })
 

@@ -106,6 +106,12 @@ export class AppPageObject {
     await expect(this.ended).toHaveCount(1, { timeout: 90_000 })
   }
 
+  /** Starts a run with its shortcut and waits for it to finish. */
+  async run(): Promise<void> {
+    await this.page.keyboard.press('ControlOrMeta+Enter')
+    await this.waitForRunEnd()
+  }
+
   /** Returns the number of the selected event and the total. Both are 0 if there is no run. */
   async event(): Promise<{ at: number; of: number }> {
     const [text = ''] = await this.page.locator('.transport .readout').allInnerTexts()

@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import { exportAllData, openAbout } from './about-dialog.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -30,8 +31,7 @@ test('restores the state of a lab when the user returns to it', async ({ orrery 
   await test.step('the run, its seed, and the selected event are restored', async () => {
     await seed.fill('7')
     await seed.press('Enter')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
+    await panes.run()
     await panes.dragTo(0.3)
     const left = await panes.event()
     await panes.open('retry')
@@ -86,11 +86,6 @@ function writeFiles(folder: string, files: Readonly<Record<string, string | Buff
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
     writeFileSync(path.join(folder, file), content)
   }
-}
-
-async function openAbout(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Help', exact: true }).click()
-  await page.getByRole('menuitem', { name: /About/ }).click()
 }
 
 async function chooseImport(page: Page, content: string | Buffer): Promise<Locator> {
@@ -179,10 +174,8 @@ test('exports and imports large and numerous files, and lists the omitted files'
   for (let count = 0; count < 400; count++) files[`notes/lab-${count}.md`] = `Note ${count}`
   writeFiles(data, { ...files, 'notes/photo.png': '' })
 
-  await openAbout(page)
-  const downloading = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Export all data' }).click()
-  const exported = readFileSync(await (await downloading).path())
+  const download = await exportAllData(page)
+  const exported = readFileSync(await download.path())
   const omitted = page.getByRole('list', { name: 'Not exported' })
   await expect(omitted).toHaveText('notes/photo.png Orrery does not use this path.')
   await page.keyboard.press('Escape')

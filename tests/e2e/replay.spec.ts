@@ -27,8 +27,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
   const page = await orrery.open(address)
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await page.keyboard.press('r')
   await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
 

@@ -24,10 +24,6 @@ test('the current version opens, and the user returns to the old work', async ({
   const app = new AppPageObject(page)
   const bar = page.getByRole('region', { name: 'Archived version' })
   const lesson = page.getByRole('article', { name: 'Lesson' })
-  const screenshot = async (name: string) => {
-    const folder = process.env.ORRERY_SHOTS
-    if (folder) await page.screenshot({ path: path.join(folder, `revisions-${name}.png`) })
-  }
 
   await expect(lesson).toContainText('allowance', { timeout: 60_000 })
   await lesson.getByRole('button', { name: 'Return to revision 1' }).click()
@@ -36,7 +32,6 @@ test('the current version opens, and the user returns to the old work', async ({
   await app.clearFocus()
   await page.keyboard.press('Control+Enter')
   await app.waitForRunEnd()
-  await screenshot('archived')
 
   await bar.getByRole('button', { name: 'Open the current version' }).click()
   await expect(lesson).toContainText('allowance', { timeout: 60_000 })
@@ -44,7 +39,6 @@ test('the current version opens, and the user returns to the old work', async ({
   await app.waitForLab()
   // The lesson starts at the crash of the warehouse, so the editor shows that file.
   await app.expectCode("handle('reserve'")
-  await screenshot('current')
   await app.replaceCode('// New work.')
   const readNewWork = () => readFileSync(path.join(workspace, 'retry@2/warehouse.ts'), 'utf8')
   await expect(() => expect(readNewWork()).toBe('// New work.')).toPass({ timeout: 30_000 })

@@ -12,8 +12,7 @@ test('exports the images, traces, and tables of a run', async ({ orrery }) => {
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await panes.showSequence()
 
   await test.step('exports the sequence diagram as SVG by keyboard', () => exportSequence(panes))

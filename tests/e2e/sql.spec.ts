@@ -13,8 +13,7 @@ test('shows query results for the selected event and updates them with the timel
   await panes.variant('pattern')
   await panes.showFile('order.ts')
   await expect(panes.lines).toContainText('outbox')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
 
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
   const field = page.getByRole('textbox', { name: 'Query' })

@@ -42,12 +42,11 @@ async function openLab(panes: AppPageObject): Promise<void> {
 }
 
 async function runThePattern(panes: AppPageObject): Promise<void> {
-  const { page, checks, steps } = panes
+  const { checks, steps } = panes
   await panes.variant('pattern')
   await panes.showFile('order.ts')
   await expect(panes.lines).toContainText('create table outbox')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await expect(checks.locator('li.failed')).toHaveCount(0)
   await expect(checks.locator('li.held')).not.toHaveCount(0)
   await panes.showSequence()
@@ -152,8 +151,7 @@ async function paste(page: Page, text: string): Promise<void> {
 
 async function runMine(panes: AppPageObject): Promise<void> {
   const { page, code } = panes
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await expect(panes.checks.locator('li.failed')).toHaveCount(2)
   await panes.chooseIn('Actions', 'Compare the code')
   await expect(code.locator('.monaco-diff-editor')).toBeVisible()

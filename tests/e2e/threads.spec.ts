@@ -17,8 +17,7 @@ test('labels a run on real threads as measured and steps through it', async ({ o
   await expect(host).toHaveAccessibleName('Runs on: Real threads')
   // This scenario takes one second of wall-clock time.
   await panes.scenario('Two simultaneous requests')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
   await expect(panes.bar).toContainText('Measured on this machine')
   const { of } = await panes.event()
   expect(of).toBeGreaterThan(10)

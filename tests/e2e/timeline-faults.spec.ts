@@ -11,8 +11,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await panes.scenario('Worker crash in the map phase')
-  await page.keyboard.press('ControlOrMeta+Enter')
-  await panes.waitForRunEnd()
+  await panes.run()
 
   await panes.zoomToWholeRun()
   const scenarioFault = page.getByRole('button', { name: /^Scenario fault: worker#2 crashes at/ })
@@ -46,8 +45,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
 
   await test.step("the end of a fault's time window can be moved", async () => {
     await panes.scenario('Slow worker')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
+    await panes.run()
     await panes.zoomToWholeRun()
     const end = page.getByRole('button', { name: /^End of: worker#3/ })
     await expect(end).toBeVisible({ timeout: 60_000 })

@@ -1,12 +1,11 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { exportAllData } from './about-dialog.ts'
 import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
-
-const folder = process.env.ORRERY_SHOTS
 
 test('tracks best results and stars, copies a lab, and exports and imports all data', async ({
   orrery,
@@ -45,7 +44,6 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await expect(task.getByRole('img', { name: /1 of 3 stars/ })).toBeVisible()
   await result.getByRole('button', { name: 'Test with 50 seeds' }).click()
   await expect(task.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
-  if (folder) await page.screenshot({ path: `${folder}/targets.png` })
 
   await new AppPageObject(page).chooseInLabMenu('Copy this lab')
   await expect(page.getByRole('heading', { name: / \(copy\)/, level: 1 })).toBeVisible()
@@ -53,14 +51,10 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   expect(readFileSync(path.join(copy, 'services', 'ordering.ts'), 'utf8')).toBe(solved)
   await new AppPageObject(page).showPage('Labs')
   await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Your labs')
-  if (folder) await page.screenshot({ path: `${folder}/home.png` })
 
-  await page.getByRole('button', { name: 'Help', exact: true }).click()
-  await page.getByRole('menuitem', { name: /About/ }).click()
-  const saving = page.waitForEvent('download')
-  await page.getByRole('button', { name: 'Export all data' }).click()
+  const download = await exportAllData(page)
   const file = path.join(orrery.folder, 'all.json')
-  await (await saving).saveAs(file)
+  await download.saveAs(file)
   const { files } = JSON.parse(readFileSync(file, 'utf8'))
   expect(files[workspaceFile]).toBe(solved)
   expect(files[answerFile]).toBe(solved)
