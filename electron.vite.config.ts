@@ -85,7 +85,7 @@ export default defineConfig({
     build: {
       outDir: fromRoot('out/renderer'),
       minify: true,
-      license: { fileName: 'licences.md' },
+      license: { fileName: 'licenses.md' },
       // An inlined font would be a data: URL, which the content security policy blocks.
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 10_000,

@@ -26,7 +26,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { areInputsUnchanged } from './build/build-inputs.mjs'
 import { acquireBuildLock } from './build/build-lock.mjs'
-import { appendLicences } from './build/licences.mjs'
+import { appendLicenses } from './build/licenses.mjs'
 import { getErrorCode } from './error-code.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
@@ -101,7 +101,7 @@ const listContent = () =>
   ['patterns', 'resources'].flatMap(listSources).filter((file) => !file.endsWith('record.json'))
 
 const libraryBundler = 'scripts/build/bundle-libraries.ts'
-const buildInputs = ['scripts/build.mjs', 'scripts/build/licences.mjs', 'package-lock.json']
+const buildInputs = ['scripts/build.mjs', 'scripts/build/licenses.mjs', 'package-lock.json']
 const hashWorkerInputs = () =>
   hashFiles([
     ...buildInputs,
@@ -141,10 +141,10 @@ const bundleInputs = [
 
 /** The folders are included because a new translation, image, or page is in no record yet. */
 function hashRendererInputs() {
-  const licences = path.join('out', 'libraries', 'licences.md')
+  const licenses = path.join('out', 'libraries', 'licenses.md')
   const sources = ['renderer', 'docs'].flatMap(listSources)
   const pictures = listContent().filter((file) => /(charts\.json|\.webp|icon\.\w+)$/.test(file))
-  return hashFiles([...bundleInputs, licences, ...sources, ...pictures])
+  return hashFiles([...bundleInputs, licenses, ...sources, ...pictures])
 }
 
 /** Returns an empty string if the sources are not a Git checkout or Git is not installed. */
@@ -293,7 +293,7 @@ async function buildMain() {
 
 async function buildRenderer() {
   await run([bundler, 'renderer'])
-  appendLicences(root, path.join(out, 'renderer', 'licences.md'))
+  appendLicenses(root, path.join(out, 'renderer', 'licenses.md'))
   copyFileSync(path.join(root, 'LICENSE'), path.join(out, 'renderer', 'LICENSE.txt'))
   copyFileSync(path.join(root, 'resources', 'icon.png'), path.join(out, 'renderer', 'icon.png'))
 }

@@ -14,7 +14,7 @@ import {
   supportPackages,
 } from '../../app/model/sdk/libraries.ts'
 import { compileLibrary } from '../../workers/compile/compile-library.ts'
-import { formatBundleLicences } from './licences.mjs'
+import { formatBundleLicenses } from './licenses.mjs'
 import { patchAmqplib } from './patch-amqplib.ts'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
 import { addIgnoredOptionWarnings } from './patch-events.ts'
@@ -96,10 +96,10 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
 function copyLuaInterpreter(root: string, folder: string): string {
   const file = path.join(root, 'node_modules', 'wasmoon-lua5.1', 'dist', 'liblua5.1.wasm')
   copyFileSync(file, path.join(folder, 'lua.wasm'))
-  const licence = formatBundleLicences(root, [file])
+  const license = formatBundleLicenses(root, [file])
   // Lua has the same license, but the package omits its copyright notice.
-  const terms = licence.slice(licence.indexOf('Permission is'))
-  return `${licence}\n## Lua - 5.1 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
+  const terms = license.slice(license.indexOf('Permission is'))
+  return `${license}\n## Lua - 5.1 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
 }
 
 export async function bundleLibraries(root: string, folder: string): Promise<void> {
@@ -109,6 +109,6 @@ export async function bundleLibraries(root: string, folder: string): Promise<voi
     bundledFiles.push(...moduleIds)
     writeFileSync(path.join(folder, `${entry.name}.json`), JSON.stringify(library))
   }
-  const licences = formatBundleLicences(root, bundledFiles) + copyLuaInterpreter(root, folder)
-  writeFileSync(path.join(folder, 'licences.md'), licences)
+  const licenses = formatBundleLicenses(root, bundledFiles) + copyLuaInterpreter(root, folder)
+  writeFileSync(path.join(folder, 'licenses.md'), licenses)
 }

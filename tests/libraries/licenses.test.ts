@@ -8,18 +8,18 @@ import {
   getNpmPackageName,
   supportPackages,
 } from '../../app/model/sdk/libraries.ts'
-import { appendLicences, formatBundleLicences } from '../../scripts/build/licences.mjs'
+import { appendLicenses, formatBundleLicenses } from '../../scripts/build/licenses.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-licenses-'))
 let sections: { name: string; text: string }[]
 
 beforeAll(() => {
-  const file = path.join(folder, 'licences.md')
+  const file = path.join(folder, 'licenses.md')
   // The renderer's build lists zod, which services can also import.
   const zod = path.join(repositoryRoot, 'node_modules', 'zod', 'index.js')
-  writeFileSync(file, `# Licenses\n${formatBundleLicences(repositoryRoot, [zod])}`)
-  appendLicences(repositoryRoot, file)
+  writeFileSync(file, `# Licenses\n${formatBundleLicenses(repositoryRoot, [zod])}`)
+  appendLicenses(repositoryRoot, file)
   sections = readFileSync(file, 'utf8')
     .split(/\n## (?=\S+ - \d)/)
     .map((text) => ({ name: text.split(' ')[0]!, text }))

@@ -1,7 +1,7 @@
 /** The rules by which a window follows other windows and editors, for every kind of work. */
 import type { FileSaveConflictEvent, FileSavedEvent } from '../../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
-import { findLabTitle } from './catalogue.ts'
+import { findLabTitle } from './catalog.ts'
 import type { FileDraftTracker } from './file-drafts.ts'
 import { closeNotice, getRpcClient, noticeStore, showNotice } from './rpc-client-and-notices.ts'
 

@@ -20,7 +20,7 @@ import {
 import { ToggleSwitch } from '../../base/controls/Switch.tsx'
 import { VirtualList } from '../../base/controls/VirtualList.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { getLaneColor } from '../../base/theme/colours.ts'
+import { getLaneColor } from '../../base/theme/colors.ts'
 import { useStore } from '../../create-store.ts'
 import { RequestFilterChip } from '../../workspace/current-run/RequestFilterChip.tsx'
 import { listServicesInColorOrder } from '../../workspace/current-run/service-order.ts'
@@ -93,8 +93,8 @@ function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines:
   const line = runComparison.lineAt(useRun((run) => run.cursorRow))
   const cursor = countSortedAtMost(lines, line) - 1
   const isAt = cursor >= 0 && lines[cursor] === line
-  const coloursA = useLaneColors(alignment.a)
-  const coloursB = useLaneColors(alignment.b)
+  const colorsA = useLaneColors(alignment.a)
+  const colorsB = useLaneColors(alignment.b)
   return (
     <VirtualList
       label={t('compare.eventsOfBothRuns')}
@@ -110,8 +110,8 @@ function AlignedLineList({ alignment, lines }: { alignment: RunAlignment; lines:
         <AlignedLine
           alignment={alignment}
           line={lines[index]!}
-          coloursA={coloursA}
-          coloursB={coloursB}
+          colorsA={colorsA}
+          colorsB={colorsB}
         />
       )}
     </VirtualList>
@@ -128,10 +128,10 @@ function useLaneColors(trace: TraceReader): readonly string[] {
 const AlignedLine = memo(function AlignedLine(props: {
   alignment: RunAlignment
   line: number
-  coloursA: readonly string[]
-  coloursB: readonly string[]
+  colorsA: readonly string[]
+  colorsB: readonly string[]
 }) {
-  const { alignment, line, coloursA, coloursB } = props
+  const { alignment, line, colorsA, colorsB } = props
   const { a, b } = alignment
   const match = alignment.match(line)
   return (
@@ -143,13 +143,13 @@ const AlignedLine = memo(function AlignedLine(props: {
       <EventCell
         trace={a}
         row={alignment.rowA(line)}
-        colours={coloursA}
+        colors={colorsA}
         note={formatNoteA(alignment, line)}
       />
       <EventCell
         trace={b}
         row={alignment.rowB(line)}
-        colours={coloursB}
+        colors={colorsB}
         note={formatNoteB(alignment, line)}
       />
     </>
@@ -159,17 +159,17 @@ const AlignedLine = memo(function AlignedLine(props: {
 function EventCell(props: {
   trace: TraceReader
   row: number
-  colours: readonly string[]
+  colors: readonly string[]
   note: string
 }) {
-  const { trace, row, colours, note } = props
+  const { trace, row, colors, note } = props
   if (row === 0) return <span className="compare-half none" />
   const lane = trace.instance(row)
   const kind = formatEventKind(trace, row)
   return (
     <span className="compare-half">
       <span className="compare-time">{formatTimestamp(trace.time(row))}</span>
-      <i className="swatch" style={{ background: colours[lane] ?? 'var(--s0)' }} />
+      <i className="swatch" style={{ background: colors[lane] ?? 'var(--s0)' }} />
       <span className="cut compare-text">
         {trace.lane(lane).name} <b>{kind}</b> {formatEventPeer(trace, row)}{' '}
         {describeEventDetail(trace, row)}

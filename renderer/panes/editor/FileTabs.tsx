@@ -23,7 +23,7 @@ import {
   listDifferingFiles,
   userVariant,
 } from '../../base/store/variant-files.ts'
-import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../base/theme/colors.ts'
 import { useFileCommands, useFileTabList } from './use-file-tab-list.ts'
 
 interface FileTab {

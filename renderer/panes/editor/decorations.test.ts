@@ -25,14 +25,14 @@ test('marks a footnote only if the lesson refers to it', () => {
 test('marks the executing line in its service color, or in the failure color if it failed', () => {
   const marks = computeEditorLineMarks('order.ts', source, new Set(), executing)
   expect(marks).toEqual([
-    { line: 3, kind: 'ran', colour: 's2' },
-    { line: 4, kind: 'executing', colour: 's2', text: 'commit' },
+    { line: 3, kind: 'ran', color: 's2' },
+    { line: 4, kind: 'executing', color: 's2', text: 'commit' },
   ])
   const failed = computeEditorLineMarks('order.ts', source, new Set(), {
     ...executing,
     failed: true,
   })
-  expect(failed.map(({ colour }) => colour)).toEqual(['s2', 'fail'])
+  expect(failed.map(({ color }) => color)).toEqual(['s2', 'fail'])
 })
 
 test('marks nothing in another file or past the end of edited code', () => {

@@ -32,7 +32,7 @@ export interface EditorLineMark {
   /** Displayed after the code on the line, or before its number for a count. */
   readonly text?: string
   readonly hover?: string
-  readonly colour?: string
+  readonly color?: string
 }
 
 /** Answers questions about the recorded run of the displayed file. */
@@ -65,22 +65,22 @@ export function computeEditorLineMarks(
   }
   // The code may have been edited since the run, so the line may no longer exist.
   if (!executing || executing.file !== file || executing.line > lineCount) return marks
-  const colour = executing.failed ? 'fail' : getServiceColorClass(executing.service)
+  const color = executing.failed ? 'fail' : getServiceColorClass(executing.service)
   for (const line of executing.executedLines) {
     if (line !== executing.line && line <= lineCount) {
-      marks.push({ line, kind: 'ran', colour: getServiceColorClass(executing.service) })
+      marks.push({ line, kind: 'ran', color: getServiceColorClass(executing.service) })
     }
   }
-  marks.push({ line: executing.line, kind: 'executing', colour, text: executing.text })
+  marks.push({ line: executing.line, kind: 'executing', color, text: executing.text })
   return marks
 }
 
 /** Returns the annotation for the executing line, or null if there is none. */
 export function findExecutingLineAnnotation(
   marks: readonly EditorLineMark[],
-): (EditorLineMark & { text: string; colour: string }) | null {
+): (EditorLineMark & { text: string; color: string }) | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
-  return mark ? { ...mark, text: mark.text!, colour: mark.colour! } : null
+  return mark ? { ...mark, text: mark.text!, color: mark.color! } : null
 }
 
 /** A problem with a source location that the user can navigate to. */

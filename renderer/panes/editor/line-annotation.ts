@@ -31,11 +31,11 @@ export class LineAnnotation {
   }
 
   /** Shows an annotation, or hides it if `note` is null. */
-  show(note: { line: number; text: string; colour: string } | null): void {
+  show(note: { line: number; text: string; color: string } | null): void {
     this.#line = note?.line ?? 0
-    this.#keepsCodeVisible = note?.colour === 'fail'
+    this.#keepsCodeVisible = note?.color === 'fail'
     this.#node.textContent = note?.text ?? ''
-    this.#node.className = `line-note ${note?.colour ?? ''}`
+    this.#node.className = `line-note ${note?.color ?? ''}`
     const widget = {
       getId: () => 'line-note',
       getDomNode: () => this.#node,

@@ -244,7 +244,7 @@ export function toMonacoDecorations({
   kind,
   hover,
   text,
-  colour,
+  color,
 }: EditorLineMark): monaco.editor.IModelDeltaDecoration[] {
   const range = new monaco.Range(line, 1, line, 1)
   const toDecorations = (...all: monaco.editor.IModelDecorationOptions[]) =>
@@ -283,14 +283,14 @@ export function toMonacoDecorations({
     const content = ` ${text?.replace(/(?<=[)\]}]) (?=[\]} ]*$)/g, '')}`.replace(/\s/g, '\u00a0')
     return [
       { content: '  ', cursorStops },
-      { content, cursorStops, inlineClassName: `mark-value ${colour ?? ''}` },
+      { content, cursorStops, inlineClassName: `mark-value ${color ?? ''}` },
     ].map((after) => ({ range: wholeLine, options: { after } }))
   }
-  const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${colour}` }
+  const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${color}` }
   if (kind === 'ran') return toDecorations(ran)
   return toDecorations(
-    { ...ran, className: `mark-line ${colour}`, zIndex: 10 },
-    { glyphMarginClassName: `mark-arrow ${colour}`, zIndex: 10 },
+    { ...ran, className: `mark-line ${color}`, zIndex: 10 },
+    { glyphMarginClassName: `mark-arrow ${color}`, zIndex: 10 },
   )
 }
 

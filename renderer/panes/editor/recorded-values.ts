@@ -124,7 +124,7 @@ export function markValues(run: SteppedRun, lines: LineSteps, step: number): Edi
         line: findValueLine(steps, steps.site(all[0]!).file, line),
         kind: 'value',
         text,
-        colour: hasThrown ? 'fail' : all.every((part) => part > step) ? 'later' : '',
+        color: hasThrown ? 'fail' : all.every((part) => part > step) ? 'later' : '',
       },
     ]
   })

@@ -4,7 +4,7 @@ import type {
   ImportedFileChange,
 } from '../../../app/contract/import-export.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { findLabTitle } from '../../base/store/catalogue.ts'
+import { findLabTitle } from '../../base/store/catalog.ts'
 
 type Choices = Readonly<Record<string, ImportConflictChoice>>
 

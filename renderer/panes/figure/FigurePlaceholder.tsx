@@ -1,6 +1,6 @@
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../base/theme/colors.ts'
 import { useStore } from '../../create-store.ts'
 import { LabThumbnail } from './LabThumbnail.tsx'
 import './figure-placeholder.css'

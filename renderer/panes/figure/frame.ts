@@ -6,7 +6,7 @@ import { isSeparatedByPartition } from '../../../app/model/trace/fault-target-na
 import type { TraceLane } from '../../../app/model/trace/format.ts'
 import { OutageIndex, type OutageKind } from '../../../app/model/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
-import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../base/theme/colors.ts'
 
 export interface Period {
   readonly fromMs: number

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { TraceLane } from '../../../app/model/trace/format.ts'
-import { getLaneColor } from '../../base/theme/colours.ts'
+import { getLaneColor } from '../../base/theme/colors.ts'
 import { listServicesInColorOrder } from '../../workspace/current-run/service-order.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { selectInstanceColors } from './ring-owner-colors.ts'
@@ -10,7 +10,7 @@ export interface DisplayedLane {
   /** The lane's number in the trace. */
   readonly number: number
   readonly lane: TraceLane
-  readonly colour: string
+  readonly color: string
 }
 
 /** Returns the run's lanes in display order, optionally with those that a prediction covers. */
@@ -26,13 +26,13 @@ export function useDisplayedLanes(includesCovered = false): readonly DisplayedLa
     const services = listServicesInColorOrder(indexes.trace)
     return indexes.lanes.visibleLanes.map((number) => {
       const lane = indexes.trace.lane(number)
-      return { number, lane, colour: instanceColors.get(lane.name) ?? getLaneColor(services, lane) }
+      return { number, lane, color: instanceColors.get(lane.name) ?? getLaneColor(services, lane) }
     })
   }, [indexes, order, laneCount, instanceColors, rows === 0])
 }
 
 /** Returns a function that maps a lane number to its color. */
-export function useLaneColours(): (lane: number) => string {
+export function useLaneColors(): (lane: number) => string {
   const reader = useRun((run) => run.reader)
   const rows = useRun((run) => run.rows)
   const lanes = reader.lanes.length
@@ -40,9 +40,9 @@ export function useLaneColours(): (lane: number) => string {
   // The trace is mutated in place, so the lane count signals when to recompute.
   return useMemo(() => {
     const services = listServicesInColorOrder(reader)
-    const colours = reader.lanes.map(
+    const colors = reader.lanes.map(
       (lane) => instanceColors.get(lane.name) ?? getLaneColor(services, lane),
     )
-    return (lane) => colours[lane] ?? 'var(--s0)'
+    return (lane) => colors[lane] ?? 'var(--s0)'
   }, [reader, lanes, instanceColors, rows === 0])
 }

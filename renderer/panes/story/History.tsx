@@ -10,7 +10,7 @@ import { getServiceOfInstance } from '../../../app/model/trace/fault-target-name
 import type { SourceLocation } from '../../../app/model/trace/source-lines.ts'
 import { formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../base/theme/colors.ts'
 import { placeMachines, placeRow } from './place-row.ts'
 
 export interface HistoryProps {

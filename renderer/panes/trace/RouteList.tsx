@@ -4,7 +4,7 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { selectEvent, selectStep } from '../../workspace/stepping/stepping-store.ts'
-import { useLaneColours } from '../instruments/use-displayed-lanes.ts'
+import { useLaneColors } from '../instruments/use-displayed-lanes.ts'
 import type { OutlineEntry } from './route-outline.ts'
 
 /** A long route shows the page of the current entry and its two neighbors. */
@@ -13,7 +13,7 @@ const pageSize = 60
 export const RouteList = memo(
   (props: { run: SteppedRun; route: Route; entries: readonly OutlineEntry[]; current: number }) => {
     const { run, route, entries, current } = props
-    const colours = useLaneColours()
+    const colors = useLaneColors()
     const id = useId()
     const selected = useRef<HTMLDivElement>(null)
     useEffect(() => void selected.current?.scrollIntoView({ block: 'nearest' }), [current, entries])
@@ -67,7 +67,7 @@ export const RouteList = memo(
                 choose(from + at)
               }}
             >
-              <i style={{ background: isHarm ? 'var(--fail)' : colours(lane) }} />
+              <i style={{ background: isHarm ? 'var(--fail)' : colors(lane) }} />
               <b>{title}</b>
               <time className="num">{formatTime(row === 0 ? 0 : run.steps.trace.time(row))}</time>
               <span>{text}</span>

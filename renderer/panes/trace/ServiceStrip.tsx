@@ -2,7 +2,7 @@ import { type CSSProperties, memo, useEffect, useRef } from 'react'
 import { t } from '../../base/i18n/translate.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { selectStep } from '../../workspace/stepping/stepping-store.ts'
-import { useLaneColours } from '../instruments/use-displayed-lanes.ts'
+import { useLaneColors } from '../instruments/use-displayed-lanes.ts'
 import type { OutlineEntry } from './route-outline.ts'
 import { nameMachine } from './step-text.ts'
 import './service-strip.css'
@@ -15,7 +15,7 @@ export const ServiceStrip = memo(
   (props: { entries: readonly OutlineEntry[]; current: number; origin: number }) => {
     const { entries, current, origin } = props
     const trace = useRun((run) => run.reader)
-    const colours = useLaneColours()
+    const colors = useLaneColors()
     const selected = useRef<HTMLButtonElement>(null)
     useEffect(() => {
       const button = selected.current
@@ -39,7 +39,7 @@ export const ServiceStrip = memo(
               type="button"
               aria-current={isCurrent ? 'step' : undefined}
               data-reached={own[0]!.at <= current}
-              style={{ '--service': colours(lane) } as CSSProperties}
+              style={{ '--service': colors(lane) } as CSSProperties}
               onClick={() => {
                 const next = own.find(({ at }) => at > current) ?? own[0]!
                 selectStep(next.step, origin)

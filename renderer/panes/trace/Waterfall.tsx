@@ -14,7 +14,7 @@ import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
 import { createWhatIfMenuHandler } from '../../workspace/run-history/branch-run.ts'
 import { selectEvent, steppingStore, useStepping } from '../../workspace/stepping/stepping-store.ts'
 import { roundUpToTickStep } from '../instruments/timeline/ticks.ts'
-import { useLaneColours } from '../instruments/use-displayed-lanes.ts'
+import { useLaneColors } from '../instruments/use-displayed-lanes.ts'
 import { StepEffects } from './StepEffects.tsx'
 import { findStepAction } from './trace-actions.ts'
 import { useRouteSpans } from './use-followed-route.ts'
@@ -154,7 +154,7 @@ function SpanList({
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const nowUs = useRun((run) => run.nowUs)
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   const cursor = useSelectedSpan(spans)
   const choose = (index: number) => {
     chosenSpanStore.set({ index })
@@ -197,7 +197,7 @@ function SpanList({
                 current={index === cursor}
                 top={(index - list.top) * rowPx - list.offsetPx}
                 lane={reader.lane(span.lane).name}
-                colour={colours(span.lane)}
+                color={colors(span.lane)}
                 left={toPercent(span.fromUs)}
                 right={toPercent(span.toUs ?? toUs)}
                 criticalIntervals={path.get(span)}
@@ -239,7 +239,7 @@ function SpanLine(props: {
   current: boolean
   top: number
   lane: string
-  colour: string
+  color: string
   left: string
   right: string
   /** The parts of the critical path that this span accounts for. */
@@ -247,7 +247,7 @@ function SpanLine(props: {
   share: (timeUs: number) => string
   onSeek: () => void
 }) {
-  const { span, lane, left, right, colour, criticalIntervals = [], share: toPercent } = props
+  const { span, lane, left, right, color, criticalIntervals = [], share: toPercent } = props
   const name = getKindLabels()[span.kind] ?? formatSqlStatement(span.name, undefined, 80)
   const durationText =
     span.toUs === null ? t('waterfall.unfinished') : formatDuration(span.toUs - span.fromUs)
@@ -270,7 +270,7 @@ function SpanLine(props: {
       }}
     >
       <span className="span-name" style={{ paddingLeft: 12 + span.depth * 14 }}>
-        <i className="swatch" style={{ background: colour }} />
+        <i className="swatch" style={{ background: color }} />
         <b className="cut">{lane}</b>
         <span className="cut">{name}</span>
         {span.httpStatus !== undefined && (
@@ -287,7 +287,7 @@ function SpanLine(props: {
       <span className="span-track">
         <i
           className={`span-bar ${span.kind}${isIdle ? ' waits' : ''}${span.failed ? ' failed' : ''}`}
-          style={{ left, right: `calc(100% - ${right})`, borderColor: colour, color: colour }}
+          style={{ left, right: `calc(100% - ${right})`, borderColor: color, color: color }}
         />
         {criticalIntervals.map(({ fromUs, toUs }) => (
           <i

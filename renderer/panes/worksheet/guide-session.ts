@@ -4,7 +4,7 @@ import { gradeQuestion } from '../../../app/content/guide/grade-question.ts'
 import { type Guide, parseGuide } from '../../../app/content/guide/parse-guide.ts'
 import type { Question } from '../../../app/content/guide/question-types.ts'
 import type { GuideAnswer, GuideRecord } from '../../../app/contract/guides.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 
 type AnswerChange = Partial<Pick<GuideAnswer, 'attempts' | 'isSkipped' | 'previous'>>

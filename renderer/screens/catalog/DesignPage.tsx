@@ -7,7 +7,7 @@ import { ProgressMark } from '../study/ProgressMark.tsx'
 import { SubjectPicture, SubjectStatus } from '../study/SubjectTile.tsx'
 import { describeChallenge, type Subject, useSubjects } from '../study/subjects.ts'
 import { OwnDesignList } from './OwnDesignList.tsx'
-import './catalogue.css'
+import './catalog.css'
 
 /** Lists the user's own designs, the guides, and the challenges. */
 export function DesignPage() {

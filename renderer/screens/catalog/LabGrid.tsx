@@ -1,14 +1,14 @@
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { listChaptersWithLabs } from '../../base/store/chapters.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import { SubjectTile } from '../study/SubjectTile.tsx'
 import { formatLevelCounts } from '../study/subject-labels.ts'
 import { type Subject, useSubjects } from '../study/subjects.ts'
-import './catalogue.css'
+import './catalog.css'
 
 /** Shows all labs by chapter, with the user's progress. */
 export function LabGrid() {

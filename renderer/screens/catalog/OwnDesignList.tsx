@@ -4,7 +4,7 @@ import { promptNames } from '../../../app/design/model/prompts.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import {

@@ -1,5 +1,5 @@
 import type { CourseRecord } from '../../../app/contract/courses.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 
 /** Saves a section as read or as the current position, and updates the catalog. */

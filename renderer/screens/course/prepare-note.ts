@@ -2,7 +2,7 @@
 import { findNoteStep, resolveNoteRequest } from '../../../app/content/course/find-note-step.ts'
 import { findCodeExcerpt } from '../../../app/content/lesson/code-excerpts.ts'
 import { listLinkedRuns } from '../../../app/content/lesson/opening-runs.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { prepareRun } from '../../workspace/run-history/prepare-run.ts'

@@ -7,7 +7,7 @@ import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { useStore } from '../../create-store.ts'
 import { ReturnLink } from '../study/PageNavigation.tsx'
 

@@ -24,7 +24,7 @@ export function Licenses() {
   const [runtime, setRuntime] = useState<ApiResult<'readRuntimeLicenses'> | null>(null)
   useEffect(() => {
     fetchText('LICENSE.txt').then(setOwn, showError)
-    fetchText('licences.md').then(splitLicenseList).then(setLibraries, showError)
+    fetchText('licenses.md').then(splitLicenseList).then(setLibraries, showError)
     if (isDesktopApp) getRpcClient().readRuntimeLicenses().then(setRuntime, showError)
   }, [])
   return (

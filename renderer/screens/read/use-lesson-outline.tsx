@@ -9,7 +9,7 @@ import {
 import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
 import { isStepDone } from '../../../app/progress/study/study-plan.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { findMainPage, pathUrlHash } from '../../base/store/main-pages.ts'
 import { usePreference } from '../../base/store/preferences.ts'

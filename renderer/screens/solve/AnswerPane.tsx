@@ -198,7 +198,7 @@ function useLineMarks(
       )
         return marks
       const note = recorded.length > 0 ? '' : t('exercise.errorHere')
-      return [...marks, { line: location.line, kind: 'executing', colour: 'fail', text: note }]
+      return [...marks, { line: location.line, kind: 'executing', color: 'fail', text: note }]
     },
     [startingCode, attempt, failure, recorded],
   )

@@ -111,8 +111,8 @@ export function useFailureValues(
     const lines =
       route && site ? chooseLineSteps(run, route, file, step) : new Map<number, number[]>()
     const values = markValues(run, lines, step).filter(
-      ({ line, colour }) =>
-        colour === 'fail' || isShown(file, findLineSite(run.steps, file, line)?.line ?? line),
+      ({ line, color }) =>
+        color === 'fail' || isShown(file, findLineSite(run.steps, file, line)?.line ?? line),
     )
     const marks = [...counts, ...values]
     if (site?.file === file && !isBrief) marks.push({ line: site.line, kind: 'step' })

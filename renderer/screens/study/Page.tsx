@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { useScrollMemory } from '../../base/controls/use-scroll-memory.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { useStore } from '../../create-store.ts'
 import './pages.css'
 

@@ -1,6 +1,6 @@
 import { formatAnkiExport } from '../../../app/progress/study/anki.ts'
 import { downloadFile } from '../../base/controls/download.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getLabTitle } from '../../base/store/chapters.ts'
 import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
 

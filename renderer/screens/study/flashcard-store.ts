@@ -13,7 +13,7 @@ import {
 } from '../../../app/progress/study/spaced-repetition.ts'
 import { selectScheduledCards } from '../../../app/progress/study/study-progress.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { findGuide } from '../../base/store/chapters.ts'
 import { openLabRevision } from '../../base/store/open-lab.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'

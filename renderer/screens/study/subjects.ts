@@ -14,7 +14,7 @@ import {
   minutesPerLab,
 } from '../../../app/progress/study/study-progress.ts'
 import interviewPathMarkdown from '../../../resources/courses/interview-path.md?raw'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getLabPosition, getResumeAddress } from '../../base/store/lab-positions.ts'
 import { preferencesStore, updatePreferences } from '../../base/store/preferences.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useReducer } from 'react'
 import type { StudyCard } from '../../../app/contract/study.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'
 import { flashcardStore, getCardsDueNow } from './flashcard-store.ts'

@@ -3,7 +3,7 @@ import type { JudgingProgress } from '../../../app/design/challenge/verdict-type
 import { checkModel } from '../../../app/design/model/check-model.ts'
 import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import { BoardSection } from './BoardSection.tsx'

@@ -2,7 +2,7 @@ import { useEffect, useId, useRef } from 'react'
 import type { TermDefinitionLocation } from '../../../app/content/search/lab-documents.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getLabTitle } from '../../base/store/chapters.ts'
 import { useStore } from '../../create-store.ts'
 

@@ -6,7 +6,7 @@ import type {
 } from '../../../app/content/search/lab-documents.ts'
 import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { runCommand } from '../../base/commands/command-registry.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'

@@ -12,7 +12,7 @@ import {
 } from '../../base/controls/Menu.tsx'
 import { availableLanguages, getLanguageName } from '../../base/i18n/languages.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { getLabTitle } from '../../base/store/chapters.ts'
 import { isLabPage, labStore } from '../../base/store/lab.ts'
 import { type ColorTheme, updatePreferences, usePreference } from '../../base/store/preferences.ts'

@@ -2,7 +2,7 @@
 
 import { isServiceCode } from '../../../app/model/lab/lab-files.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRevisionParam } from '../../base/store/lab-revision.ts'

@@ -3,7 +3,7 @@
 import type { ApiParams, ApiResult } from '../../../app/contract/api.ts'
 import type { OwnDesignSummary } from '../../../app/contract/own-designs.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore } from '../../base/store/catalog.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
 import {
   dismissNoticesByTopic,

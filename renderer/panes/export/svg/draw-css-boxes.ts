@@ -1,5 +1,5 @@
 /** Converts CSS boxes to SVG, including backgrounds, hatching, borders, and inset shadows. */
-import { getSvgPaintAttributes, resolveCssColor } from './colour.ts'
+import { getSvgPaintAttributes, resolveCssColor } from './color.ts'
 import { serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'
 
@@ -57,14 +57,14 @@ function drawBorder(
   const borders = sides.map((side) => ({
     width: parseCssLength(style[`border${side}Width`]) * scale,
     kind: style[`border${side}Style`],
-    colour: style[`border${side}Color`],
+    color: style[`border${side}Color`],
   }))
-  const isVisible = ({ width, kind, colour }: (typeof borders)[number]) =>
-    width > 0 && kind !== 'none' && kind !== 'hidden' && resolveCssColor(colour).opacity > 0
+  const isVisible = ({ width, kind, color }: (typeof borders)[number]) =>
+    width > 0 && kind !== 'none' && kind !== 'hidden' && resolveCssColor(color).opacity > 0
   const [first] = borders
-  const { width, kind, colour } = first!
+  const { width, kind, color } = first!
   const isUniform = borders.every((other) => {
-    return other.width === width && other.kind === kind && other.colour === colour
+    return other.width === width && other.kind === kind && other.color === color
   })
   if (isUniform) {
     if (!isVisible(first!)) return
@@ -73,14 +73,14 @@ function drawBorder(
       serializeSvgElement('rect', {
         ...shape,
         fill: 'none',
-        ...getStrokeAttributes(colour, width, kind),
+        ...getStrokeAttributes(color, width, kind),
       }),
     )
     return
   }
   for (const [i, border] of borders.entries()) {
     if (!isVisible(border)) continue
-    const line = getStrokeAttributes(border.colour, border.width, border.kind)
+    const line = getStrokeAttributes(border.color, border.width, border.kind)
     doc.body.push(
       serializeSvgElement('line', { ...getEdgeLine(box, i, border.width / 2), ...line }),
     )
@@ -95,10 +95,10 @@ function getEdgeLine({ x, y, width, height }: SvgRect, side: number, inset: numb
   return { x1: x + inset, x2: x + inset, y1: y, y2: bottom }
 }
 
-function getStrokeAttributes(colour: string, width: number, kind: string) {
+function getStrokeAttributes(color: string, width: number, kind: string) {
   const dashes = { dashed: `${3 * width} ${2 * width}`, dotted: `${width} ${width}` }[kind]
   return {
-    ...getSvgPaintAttributes('stroke', colour),
+    ...getSvgPaintAttributes('stroke', color),
     'stroke-width': width,
     'stroke-dasharray': dashes,
   }
@@ -134,13 +134,13 @@ function drawInsetShadow(doc: SvgDocument, box: SvgRect, shadow: string, scale: 
 function createHatchPattern(doc: SvgDocument, image: string, box: SvgRect, scale: number): string {
   if (!image.startsWith('repeating-linear-gradient(')) return ''
   const angle = Number(/([\d.]+)deg/.exec(image)?.[1] ?? 180)
-  const colour = /\(\s*[\d.]+deg, (.+?\)|#\w+) 0px/.exec(image)?.[1]
+  const color = /\(\s*[\d.]+deg, (.+?\)|#\w+) 0px/.exec(image)?.[1]
   const stops = [...image.matchAll(/([\d.]+)px/g)].map(([, px]) => Number(px) * scale)
   const line = stops.find((stop) => stop > 0)
   const period = stops.at(-1)
-  if (colour === undefined || line === undefined || period === undefined) return ''
+  if (color === undefined || line === undefined || period === undefined) return ''
   const id = doc.nextId()
-  const stripe = { width: line, height: period, ...getSvgPaintAttributes('fill', colour) }
+  const stripe = { width: line, height: period, ...getSvgPaintAttributes('fill', color) }
   doc.definitions.push(
     serializeSvgElement(
       'pattern',

@@ -1,6 +1,6 @@
 /** Converts DOM text to SVG, placing each line where the browser laid it out. */
 
-import { getSvgPaintAttributes } from './colour.ts'
+import { getSvgPaintAttributes } from './color.ts'
 import { parseCssLength } from './draw-css-boxes.ts'
 import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'

@@ -1,5 +1,5 @@
 /** Copies inline SVG elements, writing their computed styles as attributes. */
-import { getSvgPaintAttributes } from './colour.ts'
+import { getSvgPaintAttributes } from './color.ts'
 import { getSvgFontAttributes } from './draw-text-nodes.ts'
 import { escapeXmlText, roundSvgPixels, serializeSvgElement } from './serialize-elements.ts'
 import type { SvgDocument } from './svg-document.ts'

@@ -2,7 +2,7 @@
  * Renders a pane as a self-contained SVG image with embedded fonts, resolved colors, and a caption.
  */
 import type { ImageCaption } from './caption.ts'
-import { resolveCssColor } from './colour.ts'
+import { resolveCssColor } from './color.ts'
 import { createSvgBackground, drawDomAsSvg } from './dom-to-svg.ts'
 import { measureTextWidthPx } from './draw-text-nodes.ts'
 import { createEmbeddedFontRules } from './fonts.ts'
@@ -29,7 +29,7 @@ export async function renderElementAsSvg(
   caption: ImageCaption,
   light: boolean,
 ): Promise<ExportedSvgImage> {
-  const { sheet: doc, width, height, colours, lines } = captureElement(root, caption, light)
+  const { sheet: doc, width, height, colors, lines } = captureElement(root, caption, light)
   const totalHeight = height + marginPx + lines.length * linePx + marginPx / 2
   doc.fontFamilies.add('Inter')
   const rules = await createEmbeddedFontRules(doc.fontFamilies)
@@ -42,12 +42,12 @@ export async function renderElementAsSvg(
         'font-family': "Inter, 'system-ui', sans-serif",
         'font-size': 11,
         'font-weight': weight,
-        fill: weight === 600 ? colours.ink : colours.dim,
+        fill: weight === 600 ? colors.ink : colors.dim,
       },
       escapeXmlText(text),
     ),
   )
-  const rule = { x2: width, y1: height + 0.5, y2: height + 0.5, stroke: colours.line }
+  const rule = { x2: width, y1: height + 0.5, y2: height + 0.5, stroke: colors.line }
   const svg = serializeSvgElement(
     'svg',
     {
@@ -66,7 +66,7 @@ export async function renderElementAsSvg(
         ? ''
         : serializeSvgElement('style', {}, escapeXmlText(rules).replaceAll('&quot;', '"')),
       doc.definitions.length > 0 ? serializeSvgElement('defs', {}, doc.definitions.join('')) : '',
-      createSvgBackground(width, totalHeight, colours.paper),
+      createSvgBackground(width, totalHeight, colors.paper),
       serializeSvgElement('g', { 'clip-path': 'url(#pane)' }, doc.body.join('\n')),
       serializeSvgElement('line', { x1: 0, ...rule }),
       ...captionElements,
@@ -92,8 +92,8 @@ function captureElement(root: HTMLElement, caption: ImageCaption, light: boolean
     const pane = serializeSvgElement('rect', { width, height })
     doc.definitions.push(serializeSvgElement('clipPath', { id: 'pane' }, pane))
     drawDomAsSvg(doc, root)
-    const colours = readThemeColors(root)
-    return { sheet: doc, width, height, colours, lines: wrapCaption(caption, width) }
+    const colors = readThemeColors(root)
+    return { sheet: doc, width, height, colors, lines: wrapCaption(caption, width) }
   } finally {
     delete root.dataset.exporting
     if (light) {
@@ -138,18 +138,18 @@ export function getVisibleListLines(root: HTMLElement): Element[] {
 function readThemeColors(root: HTMLElement) {
   const probe = document.createElement('i')
   root.append(probe)
-  const colour = (token: string) => {
+  const color = (token: string) => {
     probe.style.color = `var(--${token})`
     return resolveCssColor(getComputedStyle(probe).color).hex
   }
-  const colours = {
-    paper: colour('paper'),
-    ink: colour('ink'),
-    dim: colour('ink2'),
-    line: colour('line'),
+  const colors = {
+    paper: color('paper'),
+    ink: color('ink'),
+    dim: color('ink2'),
+    line: color('line'),
   }
   probe.remove()
-  return colours
+  return colors
 }
 
 /** Wraps the caption to the given width. */

@@ -114,7 +114,7 @@ export const ChartFigure = memo(function Figure(props: {
         plots.map(({ run, lines }) => (
           <Fragment key={run}>
             {plots.length > 1 && (
-              <p className="chart-run cut" style={{ color: runStyles[run]!.colour }}>
+              <p className="chart-run cut" style={{ color: runStyles[run]!.color }}>
                 {runNames[run]}{' '}
                 {lines.length === 0 && <span className="dim">{t('charts.noValues')}</span>}
               </p>

@@ -86,13 +86,13 @@ export const ChartPlot = memo(function Plot(props: {
               domain={[min, max]}
               allowDataOverflow
             />
-            {shown.map(({ steps, colour, dash }, i) => (
+            {shown.map(({ steps, color, dash }, i) => (
               <Line
                 key={i}
                 data={toLineData(steps)}
                 dataKey="value"
                 type="stepAfter"
-                stroke={colour}
+                stroke={color}
                 strokeWidth={steps.length > 300 ? 1.25 : 2}
                 strokeDasharray={dash}
                 dot={false}
@@ -101,7 +101,7 @@ export const ChartPlot = memo(function Plot(props: {
               />
             ))}
             {/* One path for all dots is much faster than an element for each. */}
-            {shown.toReversed().map(({ dots, colour, dash }, i) => {
+            {shown.toReversed().map(({ dots, color, dash }, i) => {
               const r = dash === '' ? radius : radius + 1
               const circle = `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
               const cross = `m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`
@@ -111,8 +111,8 @@ export const ChartPlot = memo(function Plot(props: {
                   .map((dot) => `M${getPosition(dot)}${isFailure ? cross : circle}`)
                   .join('')
               return (
-                <g key={i} className="chart-dots" stroke={colour}>
-                  <path d={draw(false)} fill={dash === '' ? colour : 'none'} />
+                <g key={i} className="chart-dots" stroke={color}>
+                  <path d={draw(false)} fill={dash === '' ? color : 'none'} />
                   <path d={draw(true)} strokeWidth={radius > 2 ? 1.5 : 1} />
                 </g>
               )
@@ -159,13 +159,13 @@ function toLineData(steps: readonly ChartPoint[]): { atMs: number; value: number
   })
 }
 
-function LineSample({ line: { colour, dash, steps } }: { line: StyledLine }) {
+function LineSample({ line: { color, dash, steps } }: { line: StyledLine }) {
   return (
-    <svg width="16" height="10" stroke={colour} aria-hidden="true">
+    <svg width="16" height="10" stroke={color} aria-hidden="true">
       {steps.length > 0 ? (
         <path d="M0 5H16" strokeWidth={3} strokeDasharray={dash || undefined} />
       ) : (
-        <circle cx={8} cy={5} r={4} strokeWidth={1.5} fill={dash === '' ? colour : 'none'} />
+        <circle cx={8} cy={5} r={4} strokeWidth={1.5} fill={dash === '' ? color : 'none'} />
       )}
     </svg>
   )

@@ -90,7 +90,7 @@ export function FaultNames(
     <div
       ref={ref}
       className="chart-strip chart-fault-names"
-      style={run === undefined ? undefined : { color: runStyles[run]!.colour, marginBottom: 3 }}
+      style={run === undefined ? undefined : { color: runStyles[run]!.color, marginBottom: 3 }}
     >
       {run !== undefined && <FaultShades {...props} />}
       {groups.map(({ x, names }) => (

@@ -59,7 +59,7 @@ export function StateBand(props: {
         </div>
         <ChartPointerLayer chart={chart} scene={scene} lines={[line]} getY={() => middlePx} />
       </div>
-      <span className="cut" title={line.label} style={{ color: line.colour }}>
+      <span className="cut" title={line.label} style={{ color: line.color }}>
         {line.label}
       </span>
     </div>

@@ -54,7 +54,7 @@ test("gives the line of a ring's owner the color that it has on the ring", () =>
     ['shard#2', 'gold'],
     ['shard#5', 'violet'],
   ])
-  expect(assignLineStyles(lines, ['shard'], colors).map(({ colour }) => colour)).toEqual([
+  expect(assignLineStyles(lines, ['shard'], colors).map(({ color }) => color)).toEqual([
     'violet',
     'gold',
   ])
@@ -77,13 +77,10 @@ test('uses service colors only if they tell the lines apart', () => {
       names.map((service) => ({ service })),
       ['router', 'shard'],
     )
-  expect(getStyles('shard', 'router').map(({ colour }) => colour)).toEqual([
-    'var(--s2)',
-    'var(--s1)',
-  ])
+  expect(getStyles('shard', 'router').map(({ color }) => color)).toEqual(['var(--s2)', 'var(--s1)'])
   for (const service of ['shard', '']) {
     const styles = getStyles(...new Array<string>(8).fill(service))
-    expect(new Set(styles.map(({ colour }) => colour)).size).toBe(8)
+    expect(new Set(styles.map(({ color }) => color)).size).toBe(8)
     expect(new Set(styles.map(({ dash }) => dash)).size).toBe(8)
   }
 })

@@ -19,8 +19,8 @@ export interface ChartLayout {
 }
 
 export const runStyles: readonly ChartLineStyle[] = [
-  { colour: 'var(--subject)', dash: '' },
-  { colour: 'var(--other)', dash: '5 4' },
+  { color: 'var(--subject)', dash: '' },
+  { color: 'var(--other)', dash: '5 4' },
 ]
 const columnCount = 300
 /** On a shorter scale, a count of 1 would look like a large amount. */

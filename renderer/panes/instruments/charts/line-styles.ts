@@ -1,8 +1,8 @@
 /** Gives each line of a chart its own color and dash pattern. */
-import { getServiceColorByName } from '../../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../../base/theme/colors.ts'
 
 export interface ChartLineStyle {
-  readonly colour: string
+  readonly color: string
   /** An SVG dash array, or '' for a solid line. It identifies the line without its color. */
   readonly dash: string
 }
@@ -30,8 +30,8 @@ export function assignLineStyles(
   })
   const usesOwnerColors =
     lines.every(({ service }) => service !== '') && new Set(ownerColors).size === lines.length
-  return ownerColors.map((colour, i) => ({
-    colour: usesOwnerColors ? colour : `var(--series${palette[i]})`,
+  return ownerColors.map((color, i) => ({
+    color: usesOwnerColors ? color : `var(--series${palette[i]})`,
     dash: dashes[i]!,
   }))
 }

@@ -14,7 +14,7 @@ import { RequestFilterChip } from '../../../workspace/current-run/RequestFilterC
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { createWhatIfMenuHandler } from '../../../workspace/run-history/branch-run.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
-import { useLaneColours } from '../use-displayed-lanes.ts'
+import { useLaneColors } from '../use-displayed-lanes.ts'
 import { IncrementalLogSearch, type LogEventScope } from './log-rows.ts'
 import './log.css'
 
@@ -108,7 +108,7 @@ function LogLines({ log }: { log: IncrementalLogSearch }) {
   const store = useRunStore()
   const reader = useRun((run) => run.reader)
   const cursor = log.indexAt(useRun((run) => run.cursorRow))
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   const getTimeClass = (index: number) =>
     index === cursor ? 'now' : index > cursor ? 'later' : 'past'
   return (
@@ -126,18 +126,18 @@ function LogLines({ log }: { log: IncrementalLogSearch }) {
     >
       {(index) => {
         const row = log.found.at(index)
-        return <LogLine trace={reader} row={row} colour={colours(reader.instance(row))} />
+        return <LogLine trace={reader} row={row} color={colors(reader.instance(row))} />
       }}
     </VirtualList>
   )
 }
 
-function LogLine({ trace, row, colour }: { trace: TraceReader; row: number; colour: string }) {
+function LogLine({ trace, row, color }: { trace: TraceReader; row: number; color: string }) {
   return (
     <>
       <span className="step-time">{formatTimestamp(trace.time(row))}</span>
       <span className="log-lane">
-        <i className="swatch" style={{ background: colour }} />
+        <i className="swatch" style={{ background: color }} />
         {trace.lane(trace.instance(row)).name}
       </span>
       <span className="log-kind">{formatEventKind(trace, row)}</span>

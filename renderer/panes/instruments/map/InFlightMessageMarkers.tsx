@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
-import { useLaneColours } from '../use-displayed-lanes.ts'
+import { useLaneColors } from '../use-displayed-lanes.ts'
 import type { LanesByMapNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findMessagePath } from './layout/message-path.ts'
@@ -26,7 +26,7 @@ export function InFlightMessageMarkers(props: {
   const indexes = useRun((run) => run.indexes)
   const row = useRun((run) => run.cursorRow)
   const nowUs = useRun((run) => run.nowUs)
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   const { trace } = indexes
   const followed = row === 0 ? 0 : trace.request(row)
   return getInFlightMessages(indexes, lanes, row, nowUs).map((message) => {
@@ -38,7 +38,7 @@ export function InFlightMessageMarkers(props: {
         map={map}
         message={message}
         labels={isPartitioned && message.lost && !isFollowed ? [''] : listMessageLabels(trace, key)}
-        colour={colours(trace.instance(key))}
+        color={colors(trace.instance(key))}
         isFollowed={isFollowed}
       />
     )
@@ -49,10 +49,10 @@ function MessageMarker(props: {
   map: MapLayout
   message: InFlightMapMessage
   labels: readonly string[]
-  colour: string
+  color: string
   isFollowed: boolean
 }) {
-  const { map, message, labels, colour, isFollowed } = props
+  const { map, message, labels, color, isFollowed } = props
   const route = findMessagePath(map, message.from, message.to)
   if (route === undefined) return null
   const track = measureSvgPath(route.path)
@@ -68,7 +68,7 @@ function MessageMarker(props: {
   return (
     <span
       className={`${isLabeled ? 'map-pill' : 'map-dot'} ${state}`}
-      style={{ left: x, top: y, '--c': colour } as CSSProperties}
+      style={{ left: x, top: y, '--c': color } as CSSProperties}
       aria-hidden="true"
     >
       {isLabeled && id}

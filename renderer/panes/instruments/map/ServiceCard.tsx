@@ -8,7 +8,7 @@ import { showLabFile, showServiceFile } from '../../../base/store/displayed-code
 import { showRunView } from '../../../base/store/visible-panes.ts'
 import { showWindowView } from '../../../base/store/window-view.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
-import { useLaneColours } from '../use-displayed-lanes.ts'
+import { useLaneColors } from '../use-displayed-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
 import { HealthBadges, measureBadge } from './HealthBadges.tsx'
@@ -28,7 +28,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
   const indexes = useRun((run) => run.indexes)
   const fullTrace = useRun((run) => (run.cover?.run ?? run).indexes)
   const row = useRun((run) => run.cursorRow)
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   const isShared = card.chips > 0
   const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
   const instances = cardLanes
@@ -75,7 +75,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
       aria-selected={false}
       className={`map-card service ${state}`}
       data-health={level}
-      style={getMapCardStyle(card, colours(instance.lane))}
+      style={getMapCardStyle(card, colors(instance.lane))}
       onClick={openCode}
       onDoubleClick={() => showRunView('tables')}
       onKeyDown={({ key, shiftKey }) => {
@@ -209,7 +209,7 @@ function StateValueRow({ value, isNew }: { value: InstanceStateValue; isNew: boo
 }
 
 function ReplicaChips(props: { instances: readonly InstanceSnapshot[]; health: CardHealth }) {
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   return (
     <span className="map-chips">
       {props.instances.map(({ lane, name, version, state }, i) => {
@@ -218,7 +218,7 @@ function ReplicaChips(props: { instances: readonly InstanceSnapshot[]; health: C
           <span
             key={lane}
             className={`num ${state}${version === initialServiceVersion ? '' : ' later'}`}
-            style={{ '--c': colours(lane) } as CSSProperties}
+            style={{ '--c': colors(lane) } as CSSProperties}
             data-fault={fault}
             title={[name, version, fault ? t('map.fault', { kind: fault }) : state].join(', ')}
           >

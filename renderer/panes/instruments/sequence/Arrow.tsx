@@ -19,7 +19,7 @@ export interface SequenceMarkProps {
   columns: SequenceColumnLayout
   /** The index of the lifeline, from the left. */
   at: number
-  colour: string
+  color: string
   /** True if the step is after the cursor. */
   isAfterCursor: boolean
   now: boolean
@@ -41,12 +41,12 @@ export function SequenceMessageArrow(
     to: number
   },
 ) {
-  const { trace, step, shape, to, at, columns, colour, isAfterCursor, now } = props
+  const { trace, step, shape, to, at, columns, color, isAfterCursor, now } = props
   const { label, failed } = describeMessageArrow(trace, step)
-  const stroke = failed ? 'var(--fail)' : colour
+  const stroke = failed ? 'var(--fail)' : color
   const x1 = getLifelineX(columns, at)
   if (to === at)
-    return <SelfMessage x={x1} colour={stroke} label={label} isAfterCursor={isAfterCursor} />
+    return <SelfMessage x={x1} color={stroke} label={label} isAfterCursor={isAfterCursor} />
   const x2 = to < 0 ? x1 + columns.pitch * 0.8 : getLifelineX(columns, to)
   const dir = x2 > x1 ? 1 : -1
   const lost = shape === SequenceStepShape.lost || to < 0
@@ -117,13 +117,13 @@ function layOutLabel(label: string, from: number, end: number, columns: Sequence
 }
 
 /** A message that an instance sends to itself. */
-function SelfMessage(props: { x: number; colour: string; label: string; isAfterCursor: boolean }) {
-  const { x, colour, label, isAfterCursor } = props
+function SelfMessage(props: { x: number; color: string; label: string; isAfterCursor: boolean }) {
+  const { x, color, label, isAfterCursor } = props
   return (
     <>
       <g opacity={isAfterCursor ? 0.45 : 1}>
-        <path d={`M${x} -6h16v12h-10`} fill="none" stroke={colour} strokeWidth={1.5} />
-        <path d={`M${x + 9} 2L${x + 3} 6l6 4z`} fill={colour} />
+        <path d={`M${x} -6h16v12h-10`} fill="none" stroke={color} strokeWidth={1.5} />
+        <path d={`M${x + 9} 2L${x + 3} 6l6 4z`} fill={color} />
       </g>
       <text
         x={x + 22}

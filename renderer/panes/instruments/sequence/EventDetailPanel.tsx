@@ -18,7 +18,7 @@ import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { offersWhatIf, openWhatIfMenu } from '../../../workspace/run-history/branch-run.ts'
-import { useLaneColours } from '../use-displayed-lanes.ts'
+import { useLaneColors } from '../use-displayed-lanes.ts'
 import { findOwningRequest } from './event-marks.ts'
 import { formatPayloadIndented } from './payload-text.ts'
 import './detail.css'
@@ -121,7 +121,7 @@ function Payload({ trace, row }: { trace: TraceReader; row: number }) {
 /** Lists the causal chain of an event, oldest first. Clicking an entry moves the cursor to it. */
 function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
   const store = useRunStore()
-  const colours = useLaneColours()
+  const colors = useLaneColors()
   const causes = findCausalChain(trace, row)
   if (causes.length < 2) return null
   return (
@@ -138,7 +138,7 @@ function CausalChain({ trace, row }: { trace: TraceReader; row: number }) {
                 store.seek(cause)
               }}
             >
-              <i className="swatch" style={{ background: colours(trace.instance(cause)) }} />
+              <i className="swatch" style={{ background: colors(trace.instance(cause)) }} />
               <span className="num dim">{formatTimestamp(trace.time(cause))}</span>
               <span className="cut">
                 {trace.lane(trace.instance(cause)).name} {formatEventKind(trace, cause)}{' '}

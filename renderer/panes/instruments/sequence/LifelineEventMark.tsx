@@ -9,10 +9,10 @@ import { getSequenceLabelClass } from './label-css-class.ts'
 export function SqlStatementMark(
   props: SequenceMarkProps & { trace: TraceReader; step: SequenceStep },
 ) {
-  const { trace, step, columns, at, colour, isAfterCursor, now } = props
+  const { trace, step, columns, at, color, isAfterCursor, now } = props
   const { label, commits, failed } = describeSqlStatementMark(trace, step)
   const x = getLifelineX(columns, at)
-  const stroke = failed ? 'var(--fail)' : colour
+  const stroke = failed ? 'var(--fail)' : color
   return (
     <>
       <g opacity={isAfterCursor ? 0.45 : 1}>
@@ -42,13 +42,13 @@ export function SqlStatementMark(
 
 /** Draws an event that involves only one lifeline. */
 export function LifelineEventMark(props: SequenceMarkProps & { trace: TraceReader; row: number }) {
-  const { trace, row, columns, at, colour, isAfterCursor, now } = props
+  const { trace, row, columns, at, color, isAfterCursor, now } = props
   const { glyph, label, failed } = getLifelineMark(trace, row)
   const x = getLifelineX(columns, at)
   return (
     <>
       <g opacity={isAfterCursor && glyph !== 'ring' ? 0.45 : 1}>
-        <GlyphShape x={x} glyph={glyph} colour={failed ? 'var(--fail)' : colour} />
+        <GlyphShape x={x} glyph={glyph} color={failed ? 'var(--fail)' : color} />
       </g>
       <MarkLabel
         x={x}
@@ -62,13 +62,13 @@ export function LifelineEventMark(props: SequenceMarkProps & { trace: TraceReade
   )
 }
 
-function GlyphShape({ x, glyph, colour }: { x: number; glyph: LifelineGlyph; colour: string }) {
-  const ring = { fill: 'var(--paper)', stroke: colour, strokeWidth: 1.5 }
+function GlyphShape({ x, glyph, color }: { x: number; glyph: LifelineGlyph; color: string }) {
+  const ring = { fill: 'var(--paper)', stroke: color, strokeWidth: 1.5 }
   switch (glyph) {
     case 'dead':
       return (
         <>
-          <circle cx={x} cy={0} r={7} fill={colour} />
+          <circle cx={x} cy={0} r={7} fill={color} />
           <path d={`M${x - 3} -3l6 6m0-6l-6 6`} className="cross on-fail" />
         </>
       )
@@ -76,7 +76,7 @@ function GlyphShape({ x, glyph, colour }: { x: number; glyph: LifelineGlyph; col
       return (
         <>
           <circle cx={x} cy={0} r={6} {...ring} />
-          <path d={`M${x - 2.5} -2.5l5 5m0-5l-5 5`} stroke={colour} strokeWidth={1.5} />
+          <path d={`M${x - 2.5} -2.5l5 5m0-5l-5 5`} stroke={color} strokeWidth={1.5} />
         </>
       )
     case 'ring':
@@ -94,13 +94,13 @@ function GlyphShape({ x, glyph, colour }: { x: number; glyph: LifelineGlyph; col
       return (
         <>
           <rect x={x - 6} y={-6} width={12} height={12} fill="var(--paper)" />
-          <path d={`M${x - 2.5} -4.5v9M${x + 2.5} -4.5v9`} stroke={colour} strokeWidth={2} />
+          <path d={`M${x - 2.5} -4.5v9M${x + 2.5} -4.5v9`} stroke={color} strokeWidth={2} />
         </>
       )
     case 'dash':
-      return <path d={`M${x - 4} -2.5h8M${x - 4} 2.5h8`} stroke={colour} strokeWidth={1.5} />
+      return <path d={`M${x - 4} -2.5h8M${x - 4} 2.5h8`} stroke={color} strokeWidth={1.5} />
     default:
-      return <circle cx={x} cy={0} r={3} fill={colour} />
+      return <circle cx={x} cy={0} r={3} fill={color} />
   }
 }
 

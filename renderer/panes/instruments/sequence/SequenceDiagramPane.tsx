@@ -132,7 +132,7 @@ function LaneHeaders({
   return (
     <div className="seq-head" aria-hidden="true" style={{ height: 8 + rows * headerRowPx }}>
       <span className="seq-th">{t('sequence.time')}</span>
-      {lanes.map(({ number, lane, colour }, laneIndex) => (
+      {lanes.map(({ number, lane, color }, laneIndex) => (
         <span
           key={number}
           className="seq-lane"
@@ -143,7 +143,7 @@ function LaneHeaders({
           }}
           title={lane.name}
         >
-          <i style={{ background: colour, borderRadius: lane.kind === 'service' ? 2 : 6 }} />
+          <i style={{ background: color, borderRadius: lane.kind === 'service' ? 2 : 6 }} />
           <span className="cut">{formatLaneHeader(lane.name, widthPx)}</span>
         </span>
       ))}

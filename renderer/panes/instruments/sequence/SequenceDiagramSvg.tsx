@@ -39,14 +39,14 @@ export function SequenceDiagramSvg(props: DrawingProps) {
       <defs>
         <DowntimeHatchPattern />
       </defs>
-      {lanes.map(({ number, colour }, laneIndex) => (
+      {lanes.map(({ number, color }, laneIndex) => (
         <line
           key={number}
           x1={getLifelineX(columns, laneIndex)}
           x2={getLifelineX(columns, laneIndex)}
           y1={0}
           y2={Math.min(heightPx, (steps.count - top) * sequenceStepHeightPx)}
-          stroke={colour}
+          stroke={color}
           opacity={0.45}
         />
       ))}
@@ -133,7 +133,7 @@ const StepMark = memo(
     const to = lanes.findIndex(({ number }) => number === ends.to)
     if (from < 0 && to < 0) return null
     const at = from < 0 ? to : from
-    const markProps = { columns, at, colour: lanes[at]!.colour, isAfterCursor, now }
+    const markProps = { columns, at, color: lanes[at]!.color, isAfterCursor, now }
     if (step.shape === SequenceStepShape.statement)
       return <SqlStatementMark trace={trace} step={step} {...markProps} />
     if (step.shape === SequenceStepShape.mark)

@@ -4,7 +4,7 @@ import type { TableSnapshot } from '../../../../app/model/trace/indexes/table-hi
 import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { t } from '../../../base/i18n/translate.ts'
-import { getServiceColorByName } from '../../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../../base/theme/colors.ts'
 import { listServicesInColorOrder } from '../../../workspace/current-run/service-order.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import {
@@ -44,7 +44,7 @@ export function DatabaseTablesView() {
           key={`${table.service} ${table.table}`}
           table={table}
           at={cursorRow}
-          colour={getServiceColorByName(services, getServiceOfInstance(table.service))}
+          color={getServiceColorByName(services, getServiceOfInstance(table.service))}
           fresh={table.changedAt !== 0 && reader.time(table.changedAt) === nowUs}
         />
       ))}
@@ -67,8 +67,8 @@ function NoTables({ phase }: { phase: string }) {
 
 /** Shows one table. `fresh` means that its last change happened at the cursor's time. */
 const TableView = memo(
-  function TableView(props: { table: TableSnapshot; at: number; colour: string; fresh: boolean }) {
-    const { table, colour, fresh } = props
+  function TableView(props: { table: TableSnapshot; at: number; color: string; fresh: boolean }) {
+    const { table, color, fresh } = props
     const [isExpanded, setExpanded] = useState(false)
     const { rows, above, below } = selectVisibleTableRows(
       table,
@@ -77,7 +77,7 @@ const TableView = memo(
     const numeric = detectNumericColumns(rows, table.columns.length)
     const hiddenRows = above + below
     return (
-      <section className="table-at" style={{ '--c': colour } as CSSProperties}>
+      <section className="table-at" style={{ '--c': color } as CSSProperties}>
         <h3>
           <i className="swatch" />
           <b>{table.service}</b>
@@ -127,7 +127,7 @@ const TableView = memo(
       </section>
     )
   },
-  (a, b) => a.at === b.at && a.colour === b.colour && a.table.slots === b.table.slots,
+  (a, b) => a.at === b.at && a.color === b.color && a.table.slots === b.table.slots,
 )
 
 const changeSymbols = { none: '', added: '+', removed: '−', changed: '±' } as const

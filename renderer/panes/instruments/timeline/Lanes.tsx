@@ -39,7 +39,7 @@ export const TimelineLanes = memo(function Lanes(props: Props) {
   return (
     <>
       <Ticks {...props} />
-      {tracks.map(({ name, suffix, colour, lanes }, index) => (
+      {tracks.map(({ name, suffix, color, lanes }, index) => (
         <g key={lanes[0]}>
           <line
             className="lane"
@@ -48,7 +48,7 @@ export const TimelineLanes = memo(function Lanes(props: Props) {
             y1={middle(index)}
             y2={middle(index)}
           />
-          <rect x={16} y={middle(index) - 4} width={8} height={8} rx={2} fill={colour} />
+          <rect x={16} y={middle(index) - 4} width={8} height={8} rx={2} fill={color} />
           <text
             className={pitch > 15 ? 'lane-name roomy' : 'lane-name'}
             x={29}
@@ -103,7 +103,7 @@ function Activity({ map, widthPx, rows, layout }: Props) {
         <path
           key={tracks[index]!.lanes[0]}
           d={path}
-          fill={tracks[index]!.colour}
+          fill={tracks[index]!.color}
           opacity={paths.paleTracks.has(index) ? 0.3 : undefined}
         />
       ))}

@@ -5,7 +5,7 @@ import { buildTimelineTracks } from './timeline-tracks.ts'
 const createLanes = (service: string, count: number): DisplayedLane[] =>
   Array.from({ length: count }, (_, i) => ({
     number: i + 1,
-    colour: '',
+    color: '',
     lane: { kind: 'service', service, name: count > 1 ? `${service}#${i + 1}` : service },
   }))
 

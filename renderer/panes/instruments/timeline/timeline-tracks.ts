@@ -6,7 +6,7 @@ export interface TimelineTrack {
   readonly name: string
   /** The replica's number, or the number of replicas as in `×20`. It is never truncated. */
   readonly suffix: string
-  readonly colour: string
+  readonly color: string
   /** True if the track runs handlers. Other tracks only send and receive messages. */
   readonly isService: boolean
   /** The lane numbers in the trace. */
@@ -38,7 +38,7 @@ export function buildTimelineTracks(
 }
 
 function createTrack(members: readonly DisplayedLane[], suffix: string): TimelineTrack {
-  const { lane, colour } = members[0]!
+  const { lane, color } = members[0]!
   const lanes = members.map(({ number }) => number)
-  return { name: lane.service, suffix, colour, isService: lane.kind === 'service', lanes }
+  return { name: lane.service, suffix, color, isService: lane.kind === 'service', lanes }
 }

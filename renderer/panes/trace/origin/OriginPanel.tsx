@@ -5,7 +5,7 @@ import type { OriginEntry } from '../../../../app/model/protocol/value-origins.t
 import { Button, IconButton } from '../../../base/controls/Button.tsx'
 import { highlightCode } from '../../../base/controls/highlight-code.ts'
 import { t } from '../../../base/i18n/translate.ts'
-import { getLaneColor } from '../../../base/theme/colours.ts'
+import { getLaneColor } from '../../../base/theme/colors.ts'
 import { listServicesInColorOrder } from '../../../workspace/current-run/service-order.ts'
 import { jumpToStep, selectEvent, useStepping } from '../../../workspace/stepping/stepping-store.ts'
 import { openInEditor } from '../trace-actions.ts'

@@ -1,6 +1,6 @@
 import { createContext, use } from 'react'
 import { usersService } from '../../../../app/design/challenge/count-calls.ts'
-import { getServiceColorByName } from '../../../base/theme/colours.ts'
+import { getServiceColorByName } from '../../../base/theme/colors.ts'
 import type { Design } from '../model/design.ts'
 import type { Readings } from '../model/readings.ts'
 import type { Target } from '../model/targets.ts'

@@ -12,7 +12,7 @@ import type { DesignMeasurements } from '../../../../app/design/diagnosis/measur
 import { Button } from '../../../base/controls/Button.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
-import { catalogueStore } from '../../../base/store/catalogue.ts'
+import { catalogueStore } from '../../../base/store/catalog.ts'
 import { formatLabUrlHash } from '../../../base/store/url-state.ts'
 import { useStore } from '../../../create-store.ts'
 import { LabProblems } from '../../../panes/lesson/LabProblems.tsx'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getLaneColor, getServiceColorByIndex, getServiceColorByName } from './colours.ts'
+import { getLaneColor, getServiceColorByIndex, getServiceColorByName } from './colors.ts'
 
 const services = ['order', 'stock', 'email']
 

@@ -11,7 +11,7 @@ const isFont = (name) => name.startsWith('@fontsource')
 /** These packages are bundled only outside the renderer, so its build does not list them. */
 const bundledOutsideRenderer = ['diff', 'pend', 'yauzl']
 
-const apacheLicenceFile = 'scripts/build/apache-2.0.txt'
+const apacheLicenseFile = 'scripts/build/apache-2.0.txt'
 
 /** Matches the innermost package folder at the start of a path. */
 const packageFolderPattern = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/
@@ -24,7 +24,7 @@ const packageFolderPattern = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+
  * @param {string} license The SPDX identifier from the package's manifest.
  * @returns {string}
  */
-function readLicenceText(root, folder, license) {
+function readLicenseText(root, folder, license) {
   /** @param {RegExp} pattern */
   const readFiles = (pattern) =>
     readdirSync(folder)
@@ -36,7 +36,7 @@ function readLicenceText(root, folder, license) {
   const [, section] =
     /^#+ *licen[cs]e\s+(.*copyright.*)/ims.exec(readFiles(/^readme/i).join()) ?? []
   if (section !== undefined) return section
-  if (license === 'Apache-2.0') return readFileSync(path.join(root, apacheLicenceFile), 'utf8')
+  if (license === 'Apache-2.0') return readFileSync(path.join(root, apacheLicenseFile), 'utf8')
   throw new Error(`The package in ${folder} has no license file.`)
 }
 
@@ -47,7 +47,7 @@ function readLicenceText(root, folder, license) {
 function formatSection(root, folder) {
   const manifest = readFileSync(path.join(folder, 'package.json'), 'utf8')
   const { name, version, license } = JSON.parse(manifest)
-  return `\n## ${name} - ${version} (${license})\n\n${readLicenceText(root, folder, license)}`
+  return `\n## ${name} - ${version} (${license})\n\n${readLicenseText(root, folder, license)}`
 }
 
 /**
@@ -55,7 +55,7 @@ function formatSection(root, folder) {
  * @param {string} root The repository folder.
  * @param {readonly string[]} files The bundler's module IDs.
  */
-export function formatBundleLicences(root, files) {
+export function formatBundleLicenses(root, files) {
   const folders = files.flatMap((file) => packageFolderPattern.exec(file)?.[0] ?? [])
   const sections = [...new Set(folders)].map((folder) => formatSection(root, folder))
   return [...new Set(sections)].sort().join('')
@@ -67,7 +67,7 @@ export function formatBundleLicences(root, files) {
  * @param {string} root The repository folder.
  * @param {string} listFile The Markdown file that the renderer build wrote.
  */
-export function appendLicences(root, listFile) {
+export function appendLicenses(root, listFile) {
   /** @param {string[]} parts */
   const read = (...parts) => readFileSync(path.join(root, ...parts), 'utf8')
   const { dependencies, devDependencies } = JSON.parse(read('package.json'))
@@ -79,7 +79,7 @@ export function appendLicences(root, listFile) {
   const sections = [
     ...names.map((name) => formatSection(root, path.join(root, 'node_modules', name))),
     `\n## fdlibm - 5.3 (SunPro)\n\n${read('app', 'simulation', 'math', 'LICENSE')}`,
-    ...read('out', 'libraries', 'licences.md').split(/(?=\n## \S+ - \d)/),
+    ...read('out', 'libraries', 'licenses.md').split(/(?=\n## \S+ - \d)/),
   ]
   let text = readFileSync(listFile, 'utf8')
   for (const section of sections) {

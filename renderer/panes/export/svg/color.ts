@@ -19,9 +19,9 @@ export function resolveCssColor(css: string): HexColorWithOpacity {
   sharedContext.fillRect(0, 0, 1, 1)
   const [red = 0, green = 0, blue = 0, alpha = 0] = sharedContext.getImageData(0, 0, 1, 1).data
   const hex = [red, green, blue].map((part) => part.toString(16).padStart(2, '0')).join('')
-  const colour = { hex: `#${hex}`, opacity: Math.round((alpha / 255) * 1_000) / 1_000 }
-  cache.set(css, colour)
-  return colour
+  const color = { hex: `#${hex}`, opacity: Math.round((alpha / 255) * 1_000) / 1_000 }
+  cache.set(css, color)
+  return color
 }
 
 function createContext(): CanvasRenderingContext2D {
