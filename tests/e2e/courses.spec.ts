@@ -8,6 +8,8 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   const stage = page.locator('.course-stage')
   const show = (name: string) => stage.getByRole('button', { name, exact: true }).click()
   await expect(stage.locator('.figure-drawing')).toContainText('20 ms')
+  // K opens the parameters in a lab, but it must not leave a chapter.
+  await page.keyboard.press('k')
   await page.keyboard.press('j')
   await expect(stage.locator('.figure-drawing')).toContainText('134 ms')
   expect(await findAxeViolations(page)).toEqual([])

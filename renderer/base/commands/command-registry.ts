@@ -17,6 +17,10 @@ type Registration = ReadonlyMap<CommandId, () => void>
 
 /** The registrations of the mounted components, in order of increasing priority. */
 let registrations: readonly Registration[] = []
+const fallbacks = new WeakSet<Registration>()
+
+const isHandledByPane = (id: CommandId): boolean =>
+  registrations.some((handlers) => handlers.has(id) && !fallbacks.has(handlers))
 
 function setRegistrations(next: readonly Registration[]): void {
   registrations = next
@@ -31,6 +35,7 @@ function useRegistration(handlers: CommandHandlers, isFallback: boolean): void {
     const added = new Map<CommandId, () => void>()
     for (const id of (ids === '' ? [] : ids.split(' ')) as CommandId[])
       added.set(id, () => latest.current[id]?.())
+    if (isFallback) fallbacks.add(added)
     setRegistrations(isFallback ? [added, ...registrations] : [...registrations, added])
     return () => setRegistrations(registrations.filter((other) => other !== added))
   }, [ids, isFallback])
@@ -104,7 +109,11 @@ export function listenForShortcuts(): () => void {
       singleKeys: preferencesStore.get().singleKeys,
     })
     if (!action || event.isComposing || (action.scope === 'anywhere') !== isCapturePhase) return
-    if (runCommand(action.id as CommandId)) {
+    const id = action.id as CommandId
+    // A stray letter must not take the reader from a chapter to another screen.
+    const isReading = document.querySelector('[data-letter-shortcuts=visible-panes]') !== null
+    if (isLetter && isReading && !isHandledByPane(id)) return
+    if (runCommand(id)) {
       event.preventDefault()
       event.stopPropagation()
     }

@@ -187,7 +187,7 @@ export function ChapterReader({ course, chapter, lessons, section }: ChapterRead
     </div>
   )
   const stage = (
-    <div className="course-stage">
+    <div className="course-stage" data-letter-shortcuts="visible-panes">
       <ErrorBoundary name={t('app.simulationViewName')} resetKey={cue.note}>
         <NoteStage cue={cue} isReady={isReady} />
       </ErrorBoundary>

@@ -89,7 +89,7 @@ export function PairedStage(props: {
     </div>
   )
   return (
-    <div className="course-stage">
+    <div className="course-stage" data-letter-shortcuts="visible-panes">
       <ErrorBoundary name={t('app.simulationViewName')} resetKey={cue}>
         {lab && cue?.note.links[0] ? (
           <Run cue={cue} action={action} />
