@@ -1,4 +1,5 @@
 /** Records every request that a database received in a run, with its event and virtual time. */
+import { countLeading } from '../../app/model/trace/collections.ts'
 
 /** The contents of a finished log. Message `i` is `bytes[ends[i - 1]..ends[i])`. */
 export interface DatabaseRequestLogData {
@@ -53,12 +54,5 @@ export class DatabaseRequestLog {
 
 /** Returns the number of messages up to and including a trace row. */
 export function countLoggedMessagesUpTo({ events }: DatabaseRequestLogData, event: number): number {
-  let low = 0
-  let high = events.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (events[middle]! <= event) low = middle + 1
-    else high = middle
-  }
-  return low
+  return countLeading(events.length, (index) => events[index]! <= event)
 }

@@ -274,5 +274,4 @@ test('navigates between the lines on which two runs differ', () => {
   expect(alignment.previousDifferingLine(8)).toBe(3)
   expect(alignment.previousDifferingLine(3)).toBe(-1)
   expect([-1, 2, 3, 8].map((line) => alignment.rowAUpTo(line))).toEqual([0, 3, 3, 8])
-  expect([-1, 2, 3, 8].map((line) => alignment.rowBUpTo(line))).toEqual([0, 3, 4, 8])
 })

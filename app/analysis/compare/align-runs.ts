@@ -170,10 +170,6 @@ export class RunAlignment {
   rowAUpTo(line: number): number {
     return findLastRow(this.#lines.a, line)
   }
-  /** Returns the last row of B at or before a line, or 0 if there is none. */
-  rowBUpTo(line: number): number {
-    return findLastRow(this.#lines.b, line)
-  }
 
   /** Returns the first line after `line` that differs in more than time and order, or -1. */
   nextDifferingLine(line: number): number {

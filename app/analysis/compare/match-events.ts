@@ -11,6 +11,8 @@
  * A scope precedes its contents, so one pass matches whole trees. The result does not depend on
  * which run is A.
  */
+
+import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import { computeEventIdentities, type EventIdentities, LabelInterner } from './event-identity.ts'
@@ -93,9 +95,7 @@ function matchMessages(a: TraceReader, b: TraceReader, { ofA, ofB }: TraceRowMat
     const waiting = new Map<string, number[]>()
     for (const [i, row] of rowsA.entries()) {
       const content = serializeFields(payloadsA[i], fields)
-      const rows = waiting.get(content)
-      if (rows === undefined) waiting.set(content, [row])
-      else rows.push(row)
+      appendTo(waiting, content, row)
     }
     for (const rows of waiting.values()) rows.reverse()
     for (const [i, row] of rowsB.entries()) {
@@ -114,9 +114,7 @@ function findUnmatchedPublishes(trace: TraceReader, matches: Int32Array): Map<st
   for (let row = 1; row <= trace.count; row++) {
     if (matches[row] !== 0 || trace.kind(row) !== EventKind.publish) continue
     const topic = trace.name(row)
-    const known = rows.get(topic)
-    if (known === undefined) rows.set(topic, [row])
-    else known.push(row)
+    appendTo(rows, topic, row)
   }
   return rows
 }

@@ -3,6 +3,7 @@
  * the IDs that the trace export assigns to its enclosing span.
  */
 
+import { groupBy } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import { describeEventDetail } from '../../model/trace/text/describe-event.ts'
@@ -13,7 +14,6 @@ import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByTraceLane,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
   toOtlpKeyValues,
@@ -28,7 +28,7 @@ export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Gener
   const spans = buildExportSpans(trace)
   yield '{"resourceLogs":['
   let separator = ''
-  for (const [lane, rows] of groupByTraceLane(findLogRows(trace), (row) => trace.instance(row))) {
+  for (const [lane, rows] of groupBy(findLogRows(trace), (row) => trace.instance(row))) {
     yield `${separator}{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeLogs":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"logRecords":[`
     yield* writeJsonArrayItems(rows, (row) =>

@@ -5,6 +5,7 @@
  * step.
  */
 import type { MetricTotal, RunResult } from '../../model/protocol/run-types.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import type { MetricSeries, TraceLane } from '../../model/trace/format.ts'
 import { stringifyLosslessJson } from './lossless-json.ts'
 import {
@@ -26,13 +27,7 @@ export function* writeOtlpMetrics(
   lanes: readonly TraceLane[],
   run: RunResult,
 ): Generator<string> {
-  const owners = new Map<string, MetricSeries[]>()
-  for (const metric of series) {
-    const owner = getOwner(metric.name)
-    const known = owners.get(owner)
-    if (known === undefined) owners.set(owner, [metric])
-    else known.push(metric)
-  }
+  const owners = groupBy(series, (metric) => getOwner(metric.name))
   yield '{"resourceMetrics":['
   let separator = ''
   for (const [owner, ownerSeries] of owners) {

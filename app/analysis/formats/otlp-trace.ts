@@ -3,6 +3,7 @@
  * import.
  */
 
+import { appendTo, groupBy } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { getRouteOfCall, type HttpRequestMessage } from '../../model/trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../model/trace/http-rows.ts'
@@ -15,7 +16,6 @@ import {
   buildOtlpResource,
   type ExportedRunInfo,
   formatOtlpTraceId,
-  groupByTraceLane,
   type OtlpAttributes,
   otlpInstrumentationScope,
   type RunWithTraceIdPrefix,
@@ -52,7 +52,7 @@ export function* writeOtlpTrace(trace: TraceReader, run: ExportedRunInfo): Gener
   }
   yield '{"resourceSpans":['
   let separator = ''
-  for (const [lane, laneSpans] of groupByTraceLane(spans.all, (span) => span.lane)) {
+  for (const [lane, laneSpans] of groupBy(spans.all, (span) => span.lane)) {
     yield `${separator}{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeSpans":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"spans":[`
     yield* writeJsonArrayItems(laneSpans, (span) => stringifyLosslessJson(buildSpan(context, span)))
@@ -210,9 +210,7 @@ function groupEventRows(
   const events = new Map<number, number[]>()
   const add = (owner: number, row: number) => {
     if (!byRow.has(owner)) return
-    const known = events.get(owner)
-    if (known === undefined) events.set(owner, [row])
-    else known.push(row)
+    appendTo(events, owner, row)
   }
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)

@@ -92,21 +92,6 @@ export function buildOtlpResource({ service, name, kind }: TraceLane, run: Expor
 /** The instrumentation scope of all three exports. */
 export const otlpInstrumentationScope = { name: 'orrery' } as const
 
-/** Groups items by lane, in order of first appearance. */
-export function groupByTraceLane<Item>(
-  items: Iterable<Item>,
-  laneOf: (item: Item) => number,
-): Map<number, Item[]> {
-  const lanes = new Map<number, Item[]>()
-  for (const item of items) {
-    const lane = laneOf(item)
-    const known = lanes.get(lane)
-    if (known === undefined) lanes.set(lane, [item])
-    else known.push(item)
-  }
-  return lanes
-}
-
 /** Yields the items of a JSON array. An OTLP file must have each JSON value on one line. */
 export function* writeJsonArrayItems<Item>(
   items: Iterable<Item>,

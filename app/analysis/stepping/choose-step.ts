@@ -1,7 +1,7 @@
 /** Decides which request and step show an event. */
 
+import { countLeading } from '../../model/trace/collections.ts'
 import { EventKind, terminatesInstance } from '../../model/trace/format.ts'
-import { countLeading } from './recorded-steps.ts'
 import type { Route } from './route.ts'
 import type { SteppedRun } from './stepped-run.ts'
 

@@ -1,6 +1,7 @@
 /** Finds where other work changed something between a route's read of it and its next use. */
+
+import { countLeading } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
-import { countLeading } from './recorded-steps.ts'
 import { type RowLinks, toCellText } from './row-links.ts'
 import type { StepTree } from './step-tree.ts'
 

@@ -1,6 +1,7 @@
 /** Relates the steps to the lines of a file. */
 import { StepPhase } from '../../model/protocol/step-recording.ts'
-import { appendTo, type RecordedSteps, type StepSite } from './recorded-steps.ts'
+import { appendTo } from '../../model/trace/collections.ts'
+import type { RecordedSteps, StepSite } from './recorded-steps.ts'
 import type { StepTree } from './step-tree.ts'
 
 /**

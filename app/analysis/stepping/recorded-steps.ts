@@ -10,6 +10,7 @@ import {
   ValueField,
   valueWidth,
 } from '../../model/protocol/step-recording.ts'
+import { countLeading } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 
@@ -30,22 +31,7 @@ export function readIntegers(bytes: Uint8Array): Int32Array {
   return new Int32Array(buffer, byteOffset, length / 4)
 }
 
-export function appendTo<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key)
-  if (list === undefined) map.set(key, [value])
-  else list.push(value)
-}
-
-/** Returns the number of leading positions that satisfy a condition, by binary search. */
-export function countLeading(length: number, holds: (position: number) => boolean): number {
-  let [low, high] = [0, length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (holds(middle)) low = middle + 1
-    else high = middle
-  }
-  return low
-}
+export { countLeading } from '../../model/trace/collections.ts'
 
 export class RecordedSteps {
   readonly flow: StepFlow

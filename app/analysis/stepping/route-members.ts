@@ -4,8 +4,9 @@
  * batch.
  */
 import { StepPhase } from '../../model/protocol/step-recording.ts'
+import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
-import { appendTo, readIntegers } from './recorded-steps.ts'
+import { readIntegers } from './recorded-steps.ts'
 import type { RowLinks, RowRead, RowWrite } from './row-links.ts'
 import type { StepTree } from './step-tree.ts'
 

@@ -1,6 +1,7 @@
 /** Orders the steps of a route for stepping, so that concurrent handlers do not alternate. */
+
+import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
-import { appendTo } from './recorded-steps.ts'
 import type { RouteMembers } from './route-members.ts'
 import type { StepTree } from './step-tree.ts'
 

@@ -1,7 +1,7 @@
 /** The steps of one request or timer in the order of execution, and the moves between them. */
 import { resultOperand, StepPhase } from '../../model/protocol/step-recording.ts'
+import { appendTo, countLeading } from '../../model/trace/collections.ts'
 import type { Interference } from './find-interference.ts'
-import { appendTo, countLeading } from './recorded-steps.ts'
 import type { RouteMembers } from './route-members.ts'
 import { orderByTask } from './route-order.ts'
 import { listRouteStops, type RouteStop } from './route-stops.ts'

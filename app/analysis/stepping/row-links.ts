@@ -2,9 +2,10 @@
  * Links the statements that write a table row to those that read it. A result row is linked only
  * if exactly one row of a table that the statement names has the same values.
  */
+
+import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../../model/trace/format.ts'
 import type { TableRowCells } from '../../model/trace/indexes/table-history.ts'
-import { appendTo } from './recorded-steps.ts'
 import { findOutputName, readSqlColumns, type SqlColumns } from './sql-columns.ts'
 import type { StepTree } from './step-tree.ts'
 

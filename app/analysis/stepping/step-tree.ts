@@ -4,8 +4,9 @@
  * of its request or timer or, for the top-level code of an instance, `~step` of its first step.
  */
 import { StepPhase } from '../../model/protocol/step-recording.ts'
+import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
-import { appendTo, type RecordedSteps, readIntegers } from './recorded-steps.ts'
+import { type RecordedSteps, readIntegers } from './recorded-steps.ts'
 
 /** The events by which a statement acts on another machine. */
 const actionKinds: ReadonlySet<number> = new Set([

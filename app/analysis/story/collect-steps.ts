@@ -1,6 +1,7 @@
 /** Groups the events of a trace into steps, such as a call with its response. */
 
 import type { StoryFaultKind, StoryNote } from '../../model/protocol/story-types.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { getMessageEndpoints } from '../../model/trace/message-endpoints.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
@@ -96,15 +97,6 @@ export const overlaps = (a: Step, b: Step): boolean =>
 
 export const hasFailed = ({ isError, endEvent, output }: Step): boolean =>
   isError || endEvent === 0 || /^[45]\d\d ·/.test(output)
-
-export function groupBy<Item, Key>(items: Iterable<Item>, getKey: (item: Item) => Key) {
-  const groups = new Map<Key, Item[]>()
-  for (const item of items) {
-    const key = getKey(item)
-    if (!groups.get(key)?.push(item)) groups.set(key, [item])
-  }
-  return groups
-}
 
 export function findBest<Item>(items: Iterable<Item>, rate: (item: Item) => number) {
   let best: { item: Item; score: number } | undefined

@@ -3,7 +3,8 @@
  */
 import { reduceCurve } from '../../model/protocol/reduce-curve.ts'
 import type { StoryCurve } from '../../model/protocol/story-types.ts'
-import { getDurationMs, groupBy, hasFailed, type Step } from './collect-steps.ts'
+import { groupBy } from '../../model/trace/collections.ts'
+import { getDurationMs, hasFailed, type Step } from './collect-steps.ts'
 import type { Evidence } from './evidence.ts'
 import type { StoryWitness } from './story-input.ts'
 

@@ -3,13 +3,13 @@
  * own importance. Repetition lowers both, so that a history shows each different thing once.
  */
 import { findCausalChain } from '../../model/trace/causal-chain.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { readFrame } from '../../model/trace/websocket-frames.ts'
 import {
   findBest,
   getDurationMs,
   getLastEvent,
   getSignature,
-  groupBy,
   overlaps,
   type Step,
 } from './collect-steps.ts'

@@ -1,12 +1,13 @@
 /** Turns the chosen steps into the rows of a history, with notes that follow from their events. */
 
 import type { StoryNote, StoryRow } from '../../model/protocol/story-types.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { getRejectionCode } from '../../model/trace/message-endpoints.ts'
 import { formatDuration, formatTime, pluralize } from '../../model/trace/text/format-value.ts'
 import { readFrame } from '../../model/trace/websocket-frames.ts'
 import { splitFields } from './abridge-data.ts'
-import { getDurationMs, getSignature, groupBy, overlaps, type Step } from './collect-steps.ts'
+import { getDurationMs, getSignature, overlaps, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
 import { formatResponse, shorten, shortenData } from './step-text.ts'

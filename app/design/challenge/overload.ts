@@ -1,9 +1,9 @@
 /** Finds what used a saturated machine, and when its queue began to grow. */
 import type { RunDoneReport } from '../../model/protocol/run-types.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { HandlerByRowIndex } from '../../model/trace/indexes/handler-by-row.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
-import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { PreparedDesign } from './assemble-lab.ts'
 import { getQueriedDatabase } from './count-calls.ts'
 import { challengePlatform } from './platform.ts'

@@ -1,9 +1,9 @@
 /** Reduces a run of a design to the numbers that its drawing shows. */
 
+import { groupBy } from '../../model/trace/collections.ts'
 import { getServiceOfInstance } from '../../model/trace/fault-target-names.ts'
 import { HandlerByRowIndex } from '../../model/trace/indexes/handler-by-row.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
-import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { ChallengeTrial } from '../challenge/challenge-types.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
 import { hasHandlerError } from '../challenge/explain-failure.ts'

@@ -1,8 +1,8 @@
 /** Aggregates any period of a design's run. */
 
+import { groupBy } from '../../model/trace/collections.ts'
 import { OutageIndex } from '../../model/trace/indexes/outages.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
-import { groupBy } from '../../simulation/sweep/sampling.ts'
 import { findCallEnds, usersService } from '../challenge/count-calls.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
 import { challengePlatform } from '../challenge/platform.ts'

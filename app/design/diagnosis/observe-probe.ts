@@ -1,5 +1,6 @@
 /** Follows the request of a probe to the one step whose promise it has broken. */
-import { groupBy, type Step } from '../../analysis/story/collect-steps.ts'
+import type { Step } from '../../analysis/story/collect-steps.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { findStep } from '../whiteboard/board-lookup.ts'
 import {
   type Evidence,

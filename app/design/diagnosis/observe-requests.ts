@@ -4,11 +4,11 @@ import {
   findBest,
   getDurationMs,
   getSignature,
-  groupBy,
   overlaps,
   type Step,
 } from '../../analysis/story/collect-steps.ts'
 import type { Term } from '../../analysis/story/find-terms.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { formatDuration } from '../../model/trace/text/format-value.ts'
 import { listBlockedStarts } from '../challenge/blocked-starts.ts'
 import type { Machine } from '../challenge/challenge-types.ts'

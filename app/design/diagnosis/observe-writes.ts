@@ -1,5 +1,6 @@
 /** The rules that find conflicting, repeated, and lost writes in a trace. */
-import { findBest, groupBy, overlaps, type Step } from '../../analysis/story/collect-steps.ts'
+import { findBest, overlaps, type Step } from '../../analysis/story/collect-steps.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import type { BoardPlace } from '../whiteboard/board-types.ts'
 import {
   type Evidence,

@@ -41,12 +41,4 @@ export class Uint32List {
     const count = this.countUpTo(item)
     return count === 0 ? 0 : this.#items[count - 1]!
   }
-
-  /** Inserts an item into a sorted list. This is fast if the item belongs near the end. */
-  insert(item: number): void {
-    this.push(item)
-    let at = this.length - 1
-    for (; at > 0 && this.#items[at - 1]! > item; at--) this.#items[at] = this.#items[at - 1]!
-    this.#items[at] = item
-  }
 }

@@ -4,7 +4,7 @@ import { gradeQuestion } from '../../content/guide/grade-question.ts'
 import type { InterviewRecord } from '../../contract/interviews.ts'
 import type { ChallengeSpec } from '../../design/challenge/challenge-types.ts'
 import { isSystematic } from '../../design/challenge/plan-runs.ts'
-import { groupBy } from '../../simulation/sweep/sampling.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import type { Interview } from './parse-interview.ts'
 import { selectQuestions } from './select-questions.ts'
 

@@ -5,7 +5,6 @@ import { stepHooksBinding } from '../../model/protocol/compiled-module.ts'
 import type { LabView } from '../../model/protocol/lab-views.ts'
 import type { CheckResult, RunProblem } from '../../model/protocol/run-types.ts'
 import type { Check, Fault } from '../../model/sdk/orrery.d.ts'
-import type { TraceLane } from '../../model/trace/format.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
 import { resolveModuleLocation } from '../../model/trace/source-lines.ts'
 import { selectEarlierWording } from '../../model/trace/text/engine-messages.ts'
@@ -112,7 +111,6 @@ export class RunSession {
   readonly knobs: Readonly<Record<string, number | string>>
   /** The same values for `knob`, which also accepts aliases. */
   readonly serviceKnobs: Readonly<Record<string, number | string>>
-  readonly lanes: readonly TraceLane[]
   /** The scenario's faults, followed by the additional faults. */
   readonly faults: readonly Fault[]
   /** Whether a check asked for metrics that this run did not record. Its verdicts are then void. */
@@ -167,7 +165,6 @@ export class RunSession {
     this.sim =
       input.createSimulation?.(plan, ports) ??
       new Simulation(plan, { recorder: new TraceRecorder(recording, input.ports), ...ports })
-    this.lanes = this.sim.recorder.lanes
     setActiveSimulation(this.sim)
   }
 

@@ -73,8 +73,6 @@ export class JobWatchdog {
   activity: RunActivity | null = null
   /** The last reported position, which remains available after the process exits. */
   at: RunPosition | null = null
-  /** The last reported resident memory. */
-  memoryMb = 0
   /**
    * The memory baseline. It is the usage before the job, and later the first usage reported after
    * service code starts.
@@ -105,7 +103,6 @@ export class JobWatchdog {
         this.#usedMs =
           report.cpuMs === undefined ? null : (this.#usedMs ?? 0) + report.cpuMs - this.#cpuMs
         this.#cpuMs = report.cpuMs ?? 0
-        this.memoryMb = report.memoryMb
         if (report.at !== null) this.#updatePosition(report.at)
         return this.#exceedsMemoryLimit(report.memoryMb) ? 'memory' : null
       case 'progress':

@@ -1,6 +1,7 @@
 /** Crash points at SDK calls. `crash-targets.ts` adds all other crash points of a sweep. */
 
 import type { Fault } from '../../model/sdk/orrery.d.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import type { CrashPointSite } from '../engine/faults/crash.ts'
 import type { Replica } from '../engine/instances/instance.ts'
 
@@ -33,13 +34,10 @@ const planCrashesAround = (target: string, call: number) =>
  * the middle of the run.
  */
 export function planCrashesAtCallSites(sites: readonly CrashPointSite[]): (readonly Fault[])[] {
-  const callsBySite = new Map<string, CrashPointSite[]>()
-  for (const site of sites) {
-    const key = `${site.replica.service.name} ${site.line} ${site.sdkFunction}`
-    const known = callsBySite.get(key)
-    if (known === undefined) callsBySite.set(key, [site])
-    else known.push(site)
-  }
+  const callsBySite = groupBy(
+    sites,
+    (site) => `${site.replica.service.name} ${site.line} ${site.sdkFunction}`,
+  )
   return [...callsBySite.values()].flatMap((calls) => {
     const chosen = new Set([calls[0]!, calls[calls.length >> 1]!])
     return [...chosen].flatMap(({ replica, call }) =>

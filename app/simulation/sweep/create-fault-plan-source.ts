@@ -1,6 +1,7 @@
 /** Creates the fault plans of one seed for each sweep mode. */
 
 import type { SweepMode, SweepSpec } from '../../model/protocol/sweep-types.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { getInstanceDatabaseName } from '../engine/database-interface.ts'
 import { defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import type { Simulation } from '../engine/simulation.ts'
@@ -23,7 +24,7 @@ import {
   type UsedNetworkLink,
 } from './message-faults.ts'
 import { generateMixedFaultPlans } from './mixed-fault-plans.ts'
-import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
+import { interleave, sampleEvenlyFromGroups } from './sampling.ts'
 import { listSelectedDatabases } from './selected-databases.ts'
 
 /** The default delay of a message in virtual time. */

@@ -22,6 +22,7 @@
  */
 
 import type { Fault } from '../../model/sdk/orrery.d.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { type DeliveryReorderer, defaultOvertakeTimeoutMs } from '../engine/faults/reordering.ts'
 import { findDeliveryOrderChoices } from './delivery-order-choices.ts'
 import {
@@ -31,7 +32,7 @@ import {
   type SweepPartition,
   type SweepSeedScope,
 } from './fault-schedule.ts'
-import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
+import { interleave, sampleEvenlyFromGroups } from './sampling.ts'
 
 interface Node {
   readonly faults: readonly Fault[]

@@ -8,9 +8,10 @@ import {
   type TransactionOverlap,
 } from '../../model/protocol/race-types.ts'
 import type { Fault, OverlapOptions } from '../../model/sdk/orrery.d.ts'
+import { groupBy } from '../../model/trace/collections.ts'
 import { databaseTargetPrefix } from '../../model/trace/fault-target-names.ts'
 import type { FinishedRunOutcome } from '../runtime/run-outcome.ts'
-import { groupBy, interleave } from './sampling.ts'
+import { interleave } from './sampling.ts'
 
 /** The number of runs that a sweep or a grading job repeats. */
 export const defaultRaceCandidates = 3

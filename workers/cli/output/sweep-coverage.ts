@@ -5,8 +5,8 @@ import type {
   SweepResult,
   SweepSkipReason,
 } from '../../../app/model/protocol/sweep-types.ts'
+import { groupBy } from '../../../app/model/trace/collections.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { groupBy } from '../../../app/simulation/sweep/sampling.ts'
 import { formatTextTable, groupDigits, wrapText } from './table.ts'
 
 const reasons: Readonly<Record<SweepSkipReason, string>> = {

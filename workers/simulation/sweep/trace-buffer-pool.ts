@@ -1,3 +1,4 @@
+import { appendTo } from '../../../app/model/trace/collections.ts'
 import type { TraceRecorderCallbacks } from '../../../app/simulation/engine/recording/trace-recorder-types.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 
@@ -38,9 +39,7 @@ export class TraceBufferPool {
   releaseAll(): void {
     if (this.#used.length > 0) this.ports = silentPorts
     for (const buffer of this.#used.splice(0)) {
-      const free = this.#buffers.get(buffer.byteLength)
-      if (free === undefined) this.#buffers.set(buffer.byteLength, [buffer])
-      else free.push(buffer)
+      appendTo(this.#buffers, buffer.byteLength, buffer)
     }
   }
 }

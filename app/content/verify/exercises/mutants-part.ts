@@ -7,10 +7,11 @@ import {
   type SourceAnalyzer,
 } from '../../../model/protocol/mutation-types.ts'
 import type { RunLimits } from '../../../model/protocol/run-limits.ts'
+import { groupBy } from '../../../model/trace/collections.ts'
 import { pluralize } from '../../../model/trace/text/format-value.ts'
 import { isWarmUp } from '../../../simulation/exercise/plan-grading-runs.ts'
 import { mergeRaceSummaries } from '../../../simulation/sweep/race-candidates.ts'
-import { groupBy, sampleEvenlyFromGroups } from '../../../simulation/sweep/sampling.ts'
+import { sampleEvenlyFromGroups } from '../../../simulation/sweep/sampling.ts'
 import {
   createSkippedResult,
   type Finding,

@@ -10,9 +10,9 @@ import {
 } from '../../../model/protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { SweepWarning } from '../../../model/protocol/sweep-types.ts'
+import { groupBy } from '../../../model/trace/collections.ts'
 import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
 import { formatCount, pluralize } from '../../../model/trace/text/format-value.ts'
-import { groupBy } from '../../../simulation/sweep/sampling.ts'
 import type { Finding, VerificationContext, VerificationPart } from '../verification-part.ts'
 import { getFailureKey, isInvariant } from './outcome-failures.ts'
 import {

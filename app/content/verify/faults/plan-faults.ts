@@ -1,8 +1,8 @@
 /** Chooses the additional faults for a run from the profile of its baseline. */
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
+import { groupBy } from '../../../model/trace/collections.ts'
 import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
 import { sweepCrashRestartDelayMs } from '../../../simulation/sweep/crash-points.ts'
-import { groupBy } from '../../../simulation/sweep/sampling.ts'
 import type { ProfiledLink, RunProfile } from './run-profile.ts'
 
 /** The period in which a fault affects the system. */

@@ -1,11 +1,11 @@
 /** The built-in checks, which compare what clients observed with and without a fault. */
 import type { VerificationFailure } from '../../../model/protocol/fault-verification-types.ts'
 import type { BuiltinCheckId, Fault } from '../../../model/sdk/orrery.d.ts'
+import { groupBy } from '../../../model/trace/collections.ts'
 import { getUniqueFaultTargetName } from '../../../model/trace/fault-target-names.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
 import { pluralize } from '../../../model/trace/text/format-value.ts'
 import { listCallViews } from '../../../simulation/runtime/checks/call-views.ts'
-import { groupBy } from '../../../simulation/sweep/sampling.ts'
 import type { Outage, PlannedFault } from './plan-faults.ts'
 
 export interface ClientRequest {

@@ -2,6 +2,8 @@
  * Indexes request outcomes, CPU time, and message faults, so that a total over any range of rows
  * takes two binary searches.
  */
+
+import { countLeading } from '../collections.ts'
 import { EventKind } from '../format.ts'
 import { readHttpResponse } from '../http-rows.ts'
 import { findRequestRow, getRejectionCode } from '../message-endpoints.ts'
@@ -64,13 +66,7 @@ class StartRows {
   countUpTo(row: number): number {
     if (!this.#isSorted) this.#rows.sort((a, b) => a - b)
     this.#isSorted = true
-    let [low, high] = [0, this.#rows.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (this.#rows[middle]! <= row) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countLeading(this.#rows.length, (index) => this.#rows[index]! <= row)
   }
 
   lastUpTo(row: number): number {

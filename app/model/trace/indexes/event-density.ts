@@ -2,7 +2,6 @@
 import type { TraceReader } from '../reader.ts'
 import {
   createRangeTimeScale,
-  createRunTimeScale,
   type IdleTimeCompressionOptions,
   type TimelineScale,
 } from '../timeline-scale.ts'
@@ -56,12 +55,6 @@ export class EventDensityIndex {
       }
       counts.fill(0, binCount / 2)
     }
-  }
-
-  /** Returns a time axis from 0 to `endUs` on which idle periods are collapsed. */
-  timeMap(endUs: number): TimelineScale {
-    const all = this.#counts[0]
-    return createRunTimeScale((bin) => (all?.[bin] ?? 0) > 0, this.binUs, Math.max(1, endUs))
   }
 
   /**

@@ -33,13 +33,6 @@ export interface InFlightMessage {
   readonly arrivalRow: number
 }
 
-/** The number of messages in flight from one lane to another. */
-export interface InFlightLinkCount {
-  readonly from: number
-  readonly to: number
-  readonly count: number
-}
-
 /** The numbers of queued and active handlers at an instance. */
 export interface InstanceLoad {
   readonly waiting: number
@@ -86,16 +79,6 @@ export class InFlightMessageIndex {
   extend(to: number): void {
     for (let row = this.indexedRows + 1; row <= to; row++) this.#indexRow(row)
     this.indexedRows = Math.max(this.indexedRows, to)
-  }
-
-  /** Returns the links that have messages in flight at a row. */
-  flowsAt(row: number): InFlightLinkCount[] {
-    const flows: InFlightLinkCount[] = []
-    for (const [link, tally] of this.#flows) {
-      const count = tally.countAt(row)
-      if (count > 0) flows.push({ from: Math.floor(link / pairBase), to: link % pairBase, count })
-    }
-    return flows
   }
 
   /** Returns up to `maxPerLink` messages in flight on each link at a row, newest first. */

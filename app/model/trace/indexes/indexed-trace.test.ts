@@ -81,18 +81,18 @@ test('tracks a call while it is in flight, queued, active, and returning', () =>
   const order = 2
   const at = (row: number) => {
     const { waiting, activeHandlers } = queues.loadAt(order, row)
-    const flows = queues.flowsAt(row).map(({ from, to, count }) => `${from}→${to}:${count}`)
+    const flows = queues.listMessagesAt(row).map(({ from, to }) => `${from}→${to}`)
     return `${flows.join(' ') || '–'} ${waiting} ${activeHandlers}`
   }
   expect(queues.listMessagesAt(1)).toEqual([{ from: shop, to: order, left: 1, arrivalRow: 2 }])
   expect(queues.listMessagesAt(2)).toEqual([])
   expect([1, 2, 3, 4, 5, 6, 7].map(at)).toEqual([
-    `${shop}→${order}:1 0 0`,
+    `${shop}→${order} 0 0`,
     '– 1 0',
     '– 0 1',
     '– 0 1',
     '– 0 1',
-    `${order}→${shop}:1 0 0`,
+    `${order}→${shop} 0 0`,
     '– 0 0',
   ])
 })
@@ -137,10 +137,10 @@ test('leaves nothing in flight after refused, dropped, and timed-out calls', () 
     9  shop  resume  →a one <12 #9 =9
   `)
   const queues = indexInFlight(trace)
-  expect(queues.flowsAt(1)).toHaveLength(1)
-  expect(queues.flowsAt(3)).toHaveLength(1)
-  expect(queues.flowsAt(12)).toHaveLength(1)
-  expect(queues.flowsAt(trace.count)).toEqual([])
+  expect(queues.listMessagesAt(1)).toHaveLength(1)
+  expect(queues.listMessagesAt(3)).toHaveLength(1)
+  expect(queues.listMessagesAt(12)).toHaveLength(1)
+  expect(queues.listMessagesAt(trace.count)).toEqual([])
   expect(queues.loadAt(2, trace.count)).toEqual({ waiting: 0, activeHandlers: 0 })
   expect(queues.links).toEqual([
     { from: 1, to: 2 },
@@ -230,7 +230,7 @@ test('counts events by lane and column as the bins widen', () => {
   const trace = writer.reader()
   const density = new EventDensityIndex(trace)
   density.extend(trace.count)
-  const map = density.timeMap(1_000_000)
+  const map = density.windowMap(0, 1_000_000, { least: 0.04, width: 0.012 })
   const [a, b] = density.strips([1, 2], map, 10)
   // Bins are now 256 µs wide and can overlap the next column, so allow an error of 1%.
   for (const [column, count] of a!.counts.entries()) {

@@ -20,15 +20,12 @@ function indexSteps(trace: TraceReader, filter?: SequenceStepFilter): SequenceSt
   return steps
 }
 
-/**
- * Formats each step as its shape and row range, such as `message 1–2`, with `~n` for its partner
- * step.
- */
+/** Formats each step as its shape and row range, such as `message 1–2`. */
 function formatSteps(steps: SequenceStepIndex): string[] {
   return Array.from({ length: steps.count }, (_, index) => {
-    const { shape, first, row, departure, partner } = steps.at(index)
+    const { shape, first, row, departure } = steps.at(index)
     const from = departure !== 0 && departure !== first ? ` of ${departure}` : ''
-    return `${shapeNames[shape - 1]} ${first}–${row}${from}${partner < 0 ? '' : ` ~${partner}`}`
+    return `${shapeNames[shape - 1]} ${first}–${row}${from}`
   })
 }
 
@@ -58,11 +55,7 @@ test('splits a message into two steps if an event occurs while it is in flight',
     15  c  log      'meanwhile'
     20  b  receive  →a  hello <1
   `)
-  expect(formatSteps(indexSteps(trace))).toEqual([
-    'leaves 1–1 ~2',
-    'mark 2–2',
-    'arrives 3–3 of 1 ~0',
-  ])
+  expect(formatSteps(indexSteps(trace))).toEqual(['leaves 1–1', 'mark 2–2', 'arrives 3–3 of 1'])
 })
 
 test('does not split a message for a hidden event', () => {

@@ -141,8 +141,6 @@ export interface SequenceStep {
   readonly first: number
   /** The row that sent the message or query, even if that is a separate step. 0 for none. */
   readonly departure: number
-  /** The index of the step at the other end of the message, or -1 for none. */
-  readonly partner: number
 }
 
 /** Selects the categories in `show`, for one request or for all requests if `request` is 0. */
@@ -166,8 +164,6 @@ export class SequenceStepIndex {
   readonly #firsts = new Uint32List()
   readonly #departures = new Uint32List()
   readonly #shapes = new Uint32List()
-  /** The partner's index plus 1, or 0 for none. */
-  readonly #partners = new Uint32List()
 
   /** `handlers` must already cover the rows that are passed to {@link extend}. */
   constructor(
@@ -197,7 +193,6 @@ export class SequenceStepIndex {
       row: this.#rows.at(index),
       first: this.#firsts.at(index),
       departure: this.#departures.at(index),
-      partner: this.#partners.at(index) - 1,
     }
   }
 
@@ -248,7 +243,6 @@ export class SequenceStepIndex {
     this.#firsts.push(first)
     this.#departures.push(departure)
     this.#shapes.push(shape)
-    this.#partners.push(0)
   }
 
   #addDeparture(row: number): void {
@@ -262,7 +256,7 @@ export class SequenceStepIndex {
     const departure = findMessageSendRow(this.#trace, row)
     if (kind === EventKind.reject && departure === 0) this.#addRejection(row)
     else if (!this.#tryMerge(SequenceStepShape.message, row, departure))
-      this.#addSeparate(SequenceStepShape.arrives, row, departure)
+      this.#add(SequenceStepShape.arrives, row, row, departure)
   }
 
   /**
@@ -273,13 +267,13 @@ export class SequenceStepIndex {
       getRejectionCode(this.#trace, row) === 'refused' ? findRequestRow(this.#trace, row) : 0
     if (call === 0) this.#add(SequenceStepShape.mark, row, row, 0)
     else if (!this.#tryMerge(SequenceStepShape.lost, row, call))
-      this.#addSeparate(SequenceStepShape.lost, row, call)
+      this.#add(SequenceStepShape.lost, row, row, call)
   }
 
   #addLoss(row: number): void {
     const departure = findMessageSendRow(this.#trace, row)
     if (!this.#tryMerge(SequenceStepShape.lost, row, departure))
-      this.#addSeparate(SequenceStepShape.lost, row, departure)
+      this.#add(SequenceStepShape.lost, row, row, departure)
   }
 
   /**
@@ -292,15 +286,6 @@ export class SequenceStepIndex {
     this.#shapes.set(last, shape)
     this.#rows.set(last, row)
     return true
-  }
-
-  #addSeparate(shape: SequenceStepShapeCode, row: number, departure: number): void {
-    this.#add(shape, row, row, departure)
-    if (departure === 0) return
-    const partner = this.#rows.countUpTo(departure) - 1
-    if (partner < 0 || this.#rows.at(partner) !== departure) return
-    this.#partners.set(partner, this.count)
-    this.#partners.set(this.count - 1, partner + 1)
   }
 
   #addStatement(kind: number, row: number): void {

@@ -9,6 +9,8 @@
  *
  * A long seek starts from the nearest checkpoint, and a short one from the current position.
  */
+
+import { appendTo, countLeading } from '../collections.ts'
 import type { TableDefinition, TableRowChange } from '../format.ts'
 
 /** The cells of one row in PostgreSQL's text format. Null is SQL NULL. */
@@ -80,9 +82,7 @@ class Table {
   }
   #addLiveRow(cells: TableRowCells, slot: number): void {
     const identity = this.#identity(cells)
-    const slots = this.#live.get(identity)
-    if (slots === undefined) this.#live.set(identity, [slot])
-    else slots.push(slot)
+    appendTo(this.#live, identity, slot)
   }
   #removeLiveRow(cells: TableRowCells): number {
     const identity = this.#identity(cells)
@@ -141,14 +141,7 @@ class Table {
   }
 
   #countUpTo(row: number): number {
-    let low = 0
-    let high = this.changes.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.changes[middle]!.event <= row) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countLeading(this.changes.length, (index) => this.changes[index]!.event <= row)
   }
 
   #apply(direction: 1 | -1): void {

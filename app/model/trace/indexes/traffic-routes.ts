@@ -1,5 +1,6 @@
 /** Indexes which lanes send messages to which, for drawing the system map. */
 
+import { appendTo, countLeading } from '../collections.ts'
 import { EventKind } from '../format.ts'
 import { isHttpCallName } from '../http-message-payloads.ts'
 import { getMessageEndpoints } from '../message-endpoints.ts'
@@ -45,15 +46,8 @@ export class TrafficIndex {
     if (sent === undefined || row === 0) return 0
     const trace = this.#trace
     const nowUs = trace.time(row)
-    const countAt = (us: number) => {
-      let [low, high] = [0, sent.length]
-      while (low < high) {
-        const middle = (low + high) >> 1
-        if (trace.time(sent[middle]!) <= us) low = middle + 1
-        else high = middle
-      }
-      return low
-    }
+    const countAt = (us: number) =>
+      countLeading(sent.length, (index) => trace.time(sent[index]!) <= us)
     const windowUs = Math.min(secondUs, nowUs - trace.time(sent[0]!))
     if (windowUs < minWindowUs) return 0
     return Math.round(((countAt(nowUs) - countAt(nowUs - windowUs)) * secondUs) / windowUs)
@@ -62,13 +56,8 @@ export class TrafficIndex {
   /** Returns the last row up to `row` at which an instance sent an HTTP response, or 0. */
   findLastHttpResponse(lane: number, row: number): number {
     const rows = this.#httpResponses.get(lane) ?? []
-    let [low, high] = [0, rows.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (rows[middle]! <= row) low = middle + 1
-      else high = middle
-    }
-    return rows[low - 1] ?? 0
+    const count = countLeading(rows.length, (index) => rows[index]! <= row)
+    return rows[count - 1] ?? 0
   }
 
   get all(): TrafficRoute[] {
@@ -87,10 +76,9 @@ export class TrafficIndex {
       if (kind === EventKind.send || kind === EventKind.arrive) {
         const { from, to } = getMessageEndpoints(trace, row)
         this.#add(from * keyBase + to, row, from, to)
-        if (trace.lane(from).kind === 'load') appendRow(this.#sent, from, row)
+        if (trace.lane(from).kind === 'load') appendTo(this.#sent, from, row)
       } else if (kind === EventKind.reply || kind === EventKind.fail) {
-        if (isHttpCallName(trace.name(row)))
-          appendRow(this.#httpResponses, trace.instance(row), row)
+        if (isHttpCallName(trace.name(row))) appendTo(this.#httpResponses, trace.instance(row), row)
       } else if (kind === EventKind.publish) {
         const from = trace.instance(row)
         this.#add(keyBase * keyBase + from * keyBase + trace.nameIndex(row), row, from, 0)
@@ -112,10 +100,4 @@ export class TrafficIndex {
     known.count++
     if (!known.hasOthers) known.hasOthers = this.#trace.name(row) !== known.name
   }
-}
-
-function appendRow(rowsByLane: Map<number, number[]>, lane: number, row: number): void {
-  const rows = rowsByLane.get(lane)
-  if (rows === undefined) rowsByLane.set(lane, [row])
-  else rows.push(row)
 }

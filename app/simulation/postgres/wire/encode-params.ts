@@ -124,7 +124,7 @@ function formatDate(date: Date): string {
   return `${year}${iso.slice(7)} BC`
 }
 
-function formatBytea({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
+export function formatBytea({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
   let hex = '\\x'
   for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) {
     hex += byte.toString(16).padStart(2, '0')

@@ -1,5 +1,6 @@
 /** Reconstructs the published and delivered messages of a finished run, for use in checks. */
 import type { MessageView } from '../../../model/sdk/orrery.d.ts'
+import { appendTo } from '../../../model/trace/collections.ts'
 import { EventKind } from '../../../model/trace/format.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
 
@@ -17,7 +18,7 @@ export function groupMessageViewsByName(
 ): Map<string, MessageView[]> {
   const messagesByName = new Map<string, MessageView[]>()
   for (const row of findRowsOfKind(reader, kind)) {
-    push(messagesByName, reader.name(row), new MessageRecord(reader, row))
+    appendTo(messagesByName, reader.name(row), new MessageRecord(reader, row))
   }
   return messagesByName
 }
@@ -61,10 +62,4 @@ class MessageRecord implements MessageView {
     while (row > 0 && reader.kind(row) !== EventKind.accept) row = reader.parent(row)
     return row === 0 ? undefined : (reader.payload(row) as Pick<MessageView, 'key'>).key
   }
-}
-
-function push<K, V>(map: Map<K, V[]>, key: K, value: V): void {
-  const list = map.get(key)
-  if (list === undefined) map.set(key, [value])
-  else list.push(value)
 }

@@ -1,4 +1,6 @@
 /** The values that a key can hold in addition to a string. Each tracks its size and changes. */
+
+import { countLeading } from '../../../../model/trace/collections.ts'
 import type { TableOrder } from './table-order.ts'
 
 /** The memory of a field, member, or element in addition to its characters. */
@@ -103,13 +105,7 @@ export class SortedSet {
 
   /** Counts the members at the start for which `isBefore` is true. */
   countWhile(isBefore: (member: ScoredMember) => boolean): number {
-    let [low, high] = [0, this.members.length]
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (isBefore(this.members[middle]!)) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countLeading(this.members.length, (index) => isBefore(this.members[index]!))
   }
 
   getRank(value: string): number | null {

@@ -1,4 +1,6 @@
 /** A stream and its consumer groups. An ID has 64 bits of time and 64 bits of sequence number. */
+
+import { countLeading } from '../../../../model/trace/collections.ts'
 import { elementOverheadBytes } from './collections.ts'
 
 /** Redis stores entries in nodes, and approximate trimming removes only whole nodes. */
@@ -46,13 +48,7 @@ export class Stream {
   #entriesAdded = 0
 
   countBefore(id: bigint): number {
-    let [low, high] = [0, this.entries.length]
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (this.entries[middle]!.id < id) low = middle + 1
-      else high = middle
-    }
-    return low
+    return countLeading(this.entries.length, (index) => this.entries[index]!.id < id)
   }
 
   find(id: bigint): StreamEntry | undefined {

@@ -1,5 +1,9 @@
 /** Encodes query parameters by the rules of `pg`, which differ from those of `db.query`. */
-import { type BinaryParam, isBinaryParam } from '../../../postgres/wire/encode-params.ts'
+import {
+  type BinaryParam,
+  formatBytea,
+  isBinaryParam,
+} from '../../../postgres/wire/encode-params.ts'
 
 /** The text or the bytes of a parameter, or null for SQL NULL. */
 export type PreparedValue = string | BinaryParam | null
@@ -10,7 +14,7 @@ export const getValueText = (value: PreparedValue): string | null =>
 export function prepareValue(value: unknown, seen: readonly object[] = []): PreparedValue {
   if (value === null || value === undefined) return null
   if (typeof value !== 'object') return value.toString()
-  if (ArrayBuffer.isView(value)) return { bytea: formatBytes(value) }
+  if (ArrayBuffer.isView(value)) return { bytea: formatBytea(value) }
   if (value instanceof Date) return formatDate(value)
   // An array is always a PostgreSQL array, even for a parameter of type `jsonb`.
   if (Array.isArray(value)) return formatArray(value)
@@ -32,14 +36,6 @@ function formatArray(items: readonly unknown[]): string {
     return text === null ? 'NULL' : `"${text.replace(/["\\]/g, '\\$&')}"`
   })
   return `{${texts.join(',')}}`
-}
-
-function formatBytes({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
-  let text = '\\x'
-  for (const byte of new Uint8Array(buffer, byteOffset, byteLength)) {
-    text += byte.toString(16).padStart(2, '0')
-  }
-  return text
 }
 
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0')
