@@ -1,17 +1,16 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
-import os from 'node:os'
+import { statSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { createTestFolder } from '../tests/support/temporary-files.ts'
 import { type AcquiredInstanceLock, acquireInstanceLock } from './instance-lock.ts'
 
 let folder: string
 const held: AcquiredInstanceLock[] = []
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-lock-'))
+  folder = createTestFolder('orrery-lock-')
 })
 afterEach(() => {
   for (const lock of held.splice(0)) lock.release()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 async function take(where = folder): Promise<AcquiredInstanceLock> {

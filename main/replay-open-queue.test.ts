@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
+import { createTestFolder } from '../tests/support/temporary-files.ts'
 import { isReplayPath, ReplayOpenQueue, resolveReplayPath } from './replay-open-queue.ts'
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-given-'))
+  folder = createTestFolder('orrery-given-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('delivers each file to one window in order and reports unreadable files', async () => {
   const events: unknown[] = []

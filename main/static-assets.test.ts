@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { createTestFolder } from '../tests/support/temporary-files.ts'
 import { findStaticAsset, indexStaticAssets, securityHeaders } from './static-assets.ts'
 
 test('lets the browser cache content-hashed assets but not the page', () => {
-  const root = mkdtempSync(path.join(os.tmpdir(), 'orrery-assets-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
+  const root = createTestFolder('orrery-assets-')
   mkdirSync(path.join(root, 'assets'))
   for (const file of ['index.html', 'licences.md', 'assets/index-Ab12.js']) {
     writeFileSync(path.join(root, file), '')

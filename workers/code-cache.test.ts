@@ -1,14 +1,13 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { createTestFolder } from '../tests/support/temporary-files.ts'
 import { compileWithCache } from './code-cache.ts'
 
 let out: string
 beforeEach(() => {
-  out = mkdtempSync(path.join(os.tmpdir(), 'orrery-code-cache-'))
+  out = createTestFolder('orrery-code-cache-')
 })
-afterEach(() => rmSync(out, { recursive: true }))
 
 function evaluate(source: string, folder = 'workers'): [value: unknown, wasCached: boolean] {
   const { script, saveCodeCache } = compileWithCache(path.join(out, folder, 'a.js'), source, 'a.js')

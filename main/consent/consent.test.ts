@@ -1,5 +1,5 @@
 /** Checks consent through the contract, by watching everything that is sent to a lab process. */
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
 import type { ApiParams } from '../../app/contract/api.ts'
@@ -10,6 +10,7 @@ import {
   startTestOrrery,
   type TestOrrery,
 } from '../../tests/fixtures/test-backend.ts'
+import { writeFiles } from '../../tests/support/temporary-files.ts'
 import { type OrreryBackend, startBackend } from '../start-backend.ts'
 import { getConsentRecordsPath } from './approval-records.ts'
 
@@ -26,11 +27,7 @@ let client: ApiClient
 let sent: string[]
 
 function write(files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    const file = path.join(fixture.dataFolder, name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, text)
-  }
+  writeFiles(fixture.dataFolder, files)
 }
 
 function launch(): void {

@@ -1,14 +1,13 @@
 import { randomBytes } from 'node:crypto'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
 import { ChosenFileReader } from './chosen-file-reader.ts'
 
-const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-chosen-'))
+const folder = createSuiteFolder('orrery-chosen-')
 const file = path.join(folder, 'data.json')
 const reader = new ChosenFileReader()
-afterAll(() => rmSync(folder, { recursive: true }))
 
 async function choose(content: string | Buffer): Promise<number> {
   writeFileSync(file, content)

@@ -1,11 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
 import { LogFile } from './log-file.ts'
 
-const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-log-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createSuiteFolder('orrery-log-')
 
 test('keeps the latest entries in two files of bounded size', () => {
   const logs = path.join(folder, 'logs')

@@ -1,11 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
 import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
 
-const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runtime-licenses-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createSuiteFolder('orrery-runtime-licenses-')
 
 test("reads Electron's license and converts Chromium's credits to text", async () => {
   expect(await readElectronLicenses([folder])).toEqual([])

@@ -1,24 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { isDataFile } from '../../app/contract/import-export.ts'
+import { createTestFolder, writeFiles } from '../../tests/support/temporary-files.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import { createImportExportHandlers } from './import-export.ts'
 
-const folders: string[] = []
-beforeEach(() => void folders.splice(0))
-afterEach(() => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
-})
-
 function dataFolder(files: Record<string, string | Buffer>) {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-data-'))
-  folders.push(folder)
-  for (const [file, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
-    writeFileSync(path.join(folder, file), text)
-  }
+  const folder = createTestFolder('orrery-data-')
+  writeFiles(folder, files)
   // These methods do not use the caller.
   const handlers = createImportExportHandlers(folder, new AtomicWriter(), async () => {})
   const call = <Answer>(method: keyof typeof handlers, params: object) =>

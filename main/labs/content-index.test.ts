@@ -1,7 +1,7 @@
-import { appendFileSync, cpSync, mkdtempSync, rmSync, truncateSync } from 'node:fs'
-import os from 'node:os'
+import { appendFileSync, cpSync, truncateSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { writeContentIndex } from './content-index.ts'
 import { hashLabCode } from './hash-lab-code.ts'
 import { LabRepository } from './lab-repository.ts'
@@ -16,13 +16,12 @@ const copy = (name: string): void =>
   })
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-index-'))
+  folder = createTestFolder('orrery-index-')
   copy('retry')
   writeContentIndex(resolve('index.bin'), folder)
 })
 afterEach(() => {
   vi.useRealTimers()
-  rmSync(folder, { recursive: true })
 })
 
 function open(usesIndex = true): LabRepository {

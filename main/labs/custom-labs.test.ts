@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { CustomLabStore } from './custom-labs.ts'
 
 let data: string
 beforeEach(() => {
-  data = mkdtempSync(path.join(os.tmpdir(), 'orrery-own-'))
+  data = createTestFolder('orrery-own-')
 })
-afterEach(() => rmSync(data, { recursive: true, force: true }))
 
 const frontMatter =
   'summary: s\nchapter: Traffic\nafter: []\nsources: []\nmodels: []\ndoesNotModel: []'

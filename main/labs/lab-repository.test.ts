@@ -1,22 +1,21 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import type {
   LabDescribedReport,
   LabDescription,
 } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { CustomLabStore } from './custom-labs.ts'
 import { LabRepository } from './lab-repository.ts'
 
 let root: string
 let describedIds: string[]
 beforeEach(() => {
-  root = mkdtempSync(path.join(os.tmpdir(), 'orrery-catalogue-'))
+  root = createTestFolder('orrery-catalogue-')
   describedIds = []
 })
-afterEach(() => rmSync(root, { recursive: true, force: true }))
 
 function write(name: string, text: string): void {
   const file = path.join(root, 'patterns', name)

@@ -1,9 +1,9 @@
 /** Workspace files whose names list several services. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { isDataFile } from '../../app/contract/import-export.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { UserFiles } from '../storage/user-files.ts'
 
 let folder: string
@@ -12,14 +12,13 @@ let files: UserFiles
 let notices: unknown[]
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-shared-'))
+  folder = createTestFolder('orrery-shared-')
   workspace = path.join(folder, 'workspace', 'shop')
   mkdirSync(workspace, { recursive: true })
   writeFileSync(path.join(workspace, 'cart,order.ts'), 'both')
   notices = []
   files = new UserFiles(folder, (_, payload) => void notices.push(payload))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('a shared file supplies each service until the editor saves one of them', async () => {
   expect(files.isEdited('shop')).toBe(true)

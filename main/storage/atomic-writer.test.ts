@@ -1,17 +1,16 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { FakeWriterClock } from '../../tests/fixtures/fake-writer-clock.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 
 let folder: string
 let file: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-durable-'))
+  folder = createTestFolder('orrery-durable-')
   file = path.join(folder, 'deep', 'order.ts')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const content = () => readFileSync(file, 'utf8')
 

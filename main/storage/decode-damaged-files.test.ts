@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { CustomLabStore } from '../labs/custom-labs.ts'
 import { LabFolderReader } from '../labs/lab-folders.ts'
 import { AtomicWriter } from './atomic-writer.ts'
@@ -10,9 +10,8 @@ import { RunHistoryStore } from './run-history.ts'
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-damaged-'))
+  folder = createTestFolder('orrery-damaged-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const readBackups = (where: string) =>
   readdirSync(where)

@@ -1,19 +1,11 @@
 /** A save never destroys a version of a file that its author has not seen. */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import os from 'node:os'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { FileSaveConflictEvent } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { CustomLabStore } from '../labs/custom-labs.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { UserFiles } from './user-files.ts'
@@ -25,7 +17,7 @@ let labs: CustomLabStore
 let conflicts: FileSaveConflictEvent[]
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-conflicts-'))
+  folder = createTestFolder('orrery-conflicts-')
   conflicts = []
   const broadcast: EmitApiEvent = (event, payload) => {
     if (event === 'fileConflict') conflicts.push(payload as FileSaveConflictEvent)
@@ -35,7 +27,6 @@ beforeEach(() => {
   files = new UserFiles(folder, broadcast, writer)
   labs = new CustomLabStore(folder, writer, broadcast)
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const read = (file: string): string => readFileSync(path.resolve(folder, file), 'utf8')
 const copies = (): string[] => conflicts.map(({ copy }) => read(copy))

@@ -1,26 +1,17 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import type { FlashcardReview } from '../../app/progress/study/spaced-repetition.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { StudyStore } from './flashcard-store.ts'
 import { JsonLinesFile } from './jsonl-file.ts'
 
 let folder: string
 let file: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-reviews-'))
+  folder = createTestFolder('orrery-reviews-')
   file = path.join(folder, 'reviews.jsonl')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const openReviews = () => new StudyStore(folder).reviews
 const createReview = (question: string): FlashcardReview => ({

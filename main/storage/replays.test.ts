@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { type Replay, serializeReplay } from '../../app/analysis/replay/replay-format.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { ReplayStore } from './replays.ts'
 
@@ -29,7 +29,7 @@ const file = `${replay.fingerprint}.orrery`
 let folder: string
 let replays: ReplayStore
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runs-'))
+  folder = createTestFolder('orrery-runs-')
   // These tests do not need the write delay.
   const after = (_ms: number, task: () => void) => {
     queueMicrotask(task)
@@ -37,7 +37,6 @@ beforeEach(() => {
   }
   replays = new ReplayStore(folder, new AtomicWriter({ now: () => 0, after }))
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const onDisk = () => readdirSync(path.join(folder, 'runs')).sort()
 
 test('saves a replay by fingerprint, reads it, removes it, and saves it again', async () => {

@@ -1,16 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { RunHistoryStore } from './run-history.ts'
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-history-'))
+  folder = createTestFolder('orrery-history-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const run = (seed: number, overrides: Partial<Replay> = {}): Replay => ({
   simulation: 2,

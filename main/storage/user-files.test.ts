@@ -1,16 +1,8 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import os from 'node:os'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { UserFiles } from './user-files.ts'
 
 let folder: string
@@ -20,10 +12,9 @@ const open = () => new UserFiles(folder, broadcast)
 const dataPath = (...parts: string[]) => path.join(folder, ...parts)
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-files-'))
+  folder = createTestFolder('orrery-files-')
   events.length = 0
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('makes an edit visible immediately and persists it across a restart', async () => {
   const files = open()

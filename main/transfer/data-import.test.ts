@@ -1,27 +1,14 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { ApiCallerWindow } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
+import { createTestFolder, writeFiles } from '../../tests/support/temporary-files.ts'
 import { createImportExportHandlers } from '../handlers/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { BeforeImportHook } from './before-import-hook.ts'
 
 type Files = Readonly<Record<string, string | Buffer>>
-
-const folders: string[] = []
-afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true })
-})
 
 const stamp = '2026-01-02T03-04-05-678Z'
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
@@ -46,12 +33,8 @@ function readTree(folder: string): Record<string, Buffer> {
 }
 
 function createFolder(files: Files = {}, hook?: BeforeImportHook) {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-import-'))
-  folders.push(folder)
-  for (const [file, content] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
-    writeFileSync(path.join(folder, file), content)
-  }
+  const folder = createTestFolder('orrery-import-')
+  writeFiles(folder, files)
   // The timers of this writer never fire, so an import that waited for one would never finish.
   const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
   const handlers = createImportExportHandlers(folder, writer, () => writer.flush(), hook)

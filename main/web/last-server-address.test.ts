@@ -1,14 +1,13 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { createTestFolder } from '../../tests/support/temporary-files.ts'
 import { readLastServerAddress, saveLastServerAddress } from './last-server-address.ts'
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-address-'))
+  folder = createTestFolder('orrery-address-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 test('persists the address in a file that only its owner can read', () => {
   const first = readLastServerAddress(folder)

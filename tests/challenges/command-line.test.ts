@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const { version } = challengePlatform
 const cli = path.join(import.meta.dirname, '../../out/workers/cli.js')
-const root = mkdtempSync(path.join(tmpdir(), 'orrery challenge '))
-afterAll(() => rmSync(root, { recursive: true }))
+const root = createSuiteFolder('orrery challenge ')
 
 /** No PostgreSQL server is visible to these commands. */
 function run(...args: string[]) {

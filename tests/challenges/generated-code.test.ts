@@ -1,7 +1,6 @@
 /** Checks the code of reference boards and random boards with the compiler, Biome, and a run. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
@@ -15,16 +14,16 @@ import {
 } from '../../app/design/whiteboard/kit-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 import { changeBoard } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 import { sampleBoards } from './random-boards.ts'
 
 const challenges = readChallenges(path.join(root, 'patterns'))
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-boards-'))
+const folder = createSuiteFolder('orrery-boards-')
 const { host, close } = createCaseJudge(root)
 afterAll(() => {
   close()
-  rmSync(folder, { recursive: true })
 })
 
 const generate = (challenge: Challenge, boards: readonly Board[]) =>

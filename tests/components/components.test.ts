@@ -1,15 +1,11 @@
 /** Runs small labs with a shared cache, an object store, and a CDN. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const header = `import { handle, log, sleep } from 'orrery'

@@ -1,11 +1,12 @@
 /** Runs `tsc` with the projects that `npm run typecheck` generates for labs. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { blankLabFiles, optionalFileTemplates } from '../../app/model/lab/lab-templates.ts'
 import { restoreVariantPath, writeLabProjects } from '../../scripts/test/lab-projects.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
+import { writeFiles } from '../support/temporary-files.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 
 const compiler = path.join(repositoryRoot, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -17,10 +18,7 @@ function checkLabs(files: Readonly<Record<string, string>>): string[] {
   const folder = mkdtempSync(path.join(repositoryRoot, 'out', '.labs-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const cwd = path.join(folder, 'labs')
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true })
-    writeFileSync(path.join(cwd, name), text)
-  }
+  writeFiles(cwd, files)
   return [...writeLabProjects(cwd, folder).values()].flatMap((project) => {
     const options = ['-p', project, '--pretty', 'false', '--noUncheckedIndexedAccess', 'false']
     const result = spawnSync(process.execPath, [compiler, ...options], { cwd, encoding: 'utf8' })

@@ -7,7 +7,6 @@ import { resolveFigureCue } from '../../app/content/lesson/resolve-figure-cue.ts
 import { resolveRunReference } from '../../app/content/lesson/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { FigureDrawing } from '../../renderer/panes/figure/FigureDrawing.tsx'
 import { clamp, createFrame, FigureRun } from '../../renderer/panes/figure/frame.ts'
@@ -18,6 +17,7 @@ import {
 } from '../../renderer/panes/figure/plan-figure.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 export interface DrawingOptions {
   readonly root: string
@@ -115,12 +115,8 @@ function listMoments(
 }
 
 async function execute(supervisor: Supervisor, spec: RunSpec) {
-  const trace = new TraceReader()
-  const job = supervisor.run(
-    spec,
-    (report) => void (report.type === 'trace' && trace.append(report)),
-  )
-  const { result, views = [] } = await job.done
+  const { done, trace } = await runWithTrace(supervisor, spec)
+  const { result, views = [] } = done
   if (trace.count === 0) throw new Error(result.error?.message)
   return { trace, result, views }
 }

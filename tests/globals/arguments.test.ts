@@ -1,14 +1,12 @@
 /**
  * Verifies that invalid arguments to SDK functions produce a clear error or warning on both hosts.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import { SeededRandom } from '../../app/simulation/engine/random.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { serviceSdkExports } from '../../workers/compile/sdk-exports.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 import {
   argumentTestPrelude,
   argumentTestValues,
@@ -17,10 +15,7 @@ import {
 } from './argument-table.ts'
 import { listDeclaredParameters } from './declared-parameters.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const lab: LabFiles = {
@@ -53,7 +48,6 @@ const labWithReplica: LabFiles = {
 /** Only the simulation has read replicas, so a test that compares hosts names each of them. */
 async function runService(code: string, comparedHost?: RunSpec['host']) {
   const host = comparedHost ?? 'simulation'
-  const trace = new TraceReader()
   const limits = { events: 200_000 }
   const spec = {
     limits,
@@ -64,14 +58,11 @@ async function runService(code: string, comparedHost?: RunSpec['host']) {
     knobs: {},
     host,
   }
-  const work = supervisor.run({ ...spec, code: { 'subject.ts': code } }, (report) => {
-    if (report.type === 'trace') trace.append(report)
+  const { result, trace } = await runWithTrace(supervisor, {
+    ...spec,
+    code: { 'subject.ts': code },
   })
-  const { result } = await work.done
-  const logs: string[] = []
-  for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) logs.push(String(trace.payload(row)))
-  }
+  const logs = listLogLines(trace)
   return { result, logs }
 }
 

@@ -2,15 +2,11 @@
  * Verifies that changes to JavaScript built-ins are isolated between services, instance restarts,
  * migration discovery, and runs.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const head = "import { handle, log, sleep } from 'orrery'\nconst any = (it: unknown) => it as any\n"

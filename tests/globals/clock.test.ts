@@ -2,15 +2,11 @@
  * Verifies that virtual time does not advance during synchronous code and that busy-waiting is
  * reported.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const waits = [

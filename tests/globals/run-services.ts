@@ -1,8 +1,8 @@
 /** A test helper that runs service code and returns its log output. */
 import type { LabFiles, RunProblem, RunWarning } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 const lab: LabFiles = {
   id: 'sayings',
@@ -43,13 +43,10 @@ export async function runServicesAndCollectLogs(
   first: string,
   second = "import { handle } from 'orrery'\nhandle('go', () => 1)\n",
 ): Promise<ServiceLogResult> {
-  const trace = new TraceReader()
   const code = { 'first.ts': first, 'second.ts': second }
   const base = { lab, variant: 'pattern', scenario: 'calls', seed: 1, knobs: {} }
-  const work = supervisor.run({ ...base, code }, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  })
-  const { error, fingerprint, remarks } = (await work.done).result
+  const { result, trace } = await runWithTrace(supervisor, { ...base, code })
+  const { error, fingerprint, remarks } = result
   const lines = { first: [] as string[], second: [] as string[] }
   for (let row = 1; row <= trace.count; row++) {
     if (trace.kind(row) !== EventKind.log) continue

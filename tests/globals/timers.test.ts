@@ -2,15 +2,11 @@
  * Runs the same programs in Orrery and in Node.js to verify that timers and abort signals behave
  * identically.
  */
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test, vi } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const head = `import { handle, log, sleep } from 'orrery'\nhandle('go', () => 1)\n`

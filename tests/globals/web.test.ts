@@ -2,15 +2,11 @@
  * Evaluates the same expressions in Orrery and in Node.js to verify that the web APIs behave
  * identically.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const expressions: readonly string[] = [

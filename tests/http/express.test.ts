@@ -2,17 +2,13 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createApp, probe } from './express-probe.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 /** Runs `body` once in the service `app`, and the code `server` in the service `shop`. */

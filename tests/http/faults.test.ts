@@ -1,10 +1,9 @@
 /** Tests HTTP requests and aborted calls under faults, and what checks and exports see of them. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { getRejectionCode } from '../../app/model/trace/message-endpoints.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import {
   closeTestRunner,
   createTestRunner,
@@ -14,10 +13,7 @@ import {
 import { createRealSupervisor } from '../support/build.ts'
 import { createHttpRunSpec, type HttpLabSources, runHttpLab } from './run-http-lab.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const server = `import { handle, self, serve, sleep } from 'orrery'

@@ -1,14 +1,10 @@
 /** Compares `fetch` and `serve` on both hosts with Node.js and a real server on 127.0.0.1. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createClientProgram, runClientInNode } from './node-reference.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const handler = `async (request) => {

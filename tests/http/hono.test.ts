@@ -13,7 +13,6 @@ import { timeout } from 'hono/timeout'
 import { validator } from 'hono/validator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createClientProgram, runClientAgainst } from './node-reference.ts'
 import { runHttpLab } from './run-http-lab.ts'
@@ -102,10 +101,9 @@ const expressions: readonly string[] = [
   "show(get('/broken'))",
 ]
 
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 let inNode: readonly string[]
 beforeAll(async () => {
-  supervisor = createRealSupervisor()
   const imports = Object.assign({}, ...Object.values(importsByModule))
   const createApp = new Function(...Object.keys(imports), `${appSource}\nreturn app`)
   const { fetch } = createApp(...Object.values(imports))

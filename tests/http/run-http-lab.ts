@@ -1,8 +1,8 @@
 /** Runs a small lab in which `client` sends HTTP requests to `server`. */
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 export interface HttpLabSources {
   readonly server: string
@@ -51,11 +51,10 @@ export async function runHttpLab(
   sources: HttpLabSources,
   overrides: Partial<RunSpec> = {},
 ) {
-  const trace = new TraceReader()
-  const work = supervisor.run({ ...createHttpRunSpec(sources), ...overrides }, (report) => {
-    if (report.type === 'trace') trace.append(report)
+  const { result, trace } = await runWithTrace(supervisor, {
+    ...createHttpRunSpec(sources),
+    ...overrides,
   })
-  const { result } = await work.done
   const rows = Array.from({ length: trace.count }, (_, index) => index + 1)
   const findRows = (kind: number) => rows.filter((row) => trace.kind(row) === kind)
   const logs = findRows(EventKind.log).map((row) => String(trace.payload(row)))

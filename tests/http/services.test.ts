@@ -1,16 +1,12 @@
 /** Runs the same service files in Orrery and as Node.js processes, which receive real signals. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runNodeProcesses, type ServiceSources } from './node-processes.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 /** The first request of the load, at 200 ms, runs the body. */

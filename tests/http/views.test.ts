@@ -6,7 +6,6 @@ import { EventKind } from '../../app/model/trace/format.ts'
 import { TrafficIndex } from '../../app/model/trace/indexes/traffic-routes.ts'
 import { describeEvent } from '../../app/model/trace/text/describe-event.ts'
 import { listCallViews } from '../../app/simulation/runtime/checks/call-views.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
@@ -27,10 +26,9 @@ const checks = `always('rows', sql\`
     response_headers ->> 'retry-after', response_body) as because
   from http_calls where service = 'server' and status = 503\`)`
 
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 let run: Awaited<ReturnType<typeof runHttpLab>>
 beforeAll(async () => {
-  supervisor = createRealSupervisor()
   const client = "await fetch('http://server/status/503', { method: 'PUT', body: '{}' })"
   const fetchLoad = "burst({ to: 'client', method: 'go', size: 1, startMs: 100 })"
   run = await runHttpLab(supervisor, { server, client, load: `${load}, ${fetchLoad}`, checks })

@@ -1,19 +1,15 @@
 /** Verifies that the service SDK behaves the same in the simulation and on real threads. */
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const lab = readLabFiles(path.join(repositoryRoot, 'tests', 'fixtures'), 'sdk-lab')
@@ -25,10 +21,7 @@ const createSpec = (host: RunSpec['host'] & string): RunSpec => {
 /** Returns the driver's log lines, the check results, and the error of a run. */
 async function runAndSummarize(host: RunSpec['host'] & string) {
   const spec = createSpec(host)
-  const trace = new TraceReader()
-  const { result } = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { result, trace } = await runWithTrace(supervisor, spec)
   const logged: unknown[] = []
   for (let row = 1; row <= trace.count; row++) {
     if (trace.kind(row) === EventKind.log) logged.push(trace.payload(row))

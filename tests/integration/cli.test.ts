@@ -1,32 +1,22 @@
 /** Tests the arguments, output, and exit codes of the command line. */
 import { once } from 'node:events'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
-// Each test starts a process that starts another one, which can be slow on a busy machine.
-vi.setConfig({ testTimeout: 180_000 })
-
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-cli-'))
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createSuiteFolder('orrery-cli-')
 
 /** Creates a folder of files for `--code`. */
 function folderWith(name: string, files: Readonly<Record<string, string>>): string {
   const directory = path.join(folder, name)
   mkdirSync(directory, { recursive: true })
-  for (const [file, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(directory, file)), { recursive: true })
-    writeFileSync(path.join(directory, file), text)
-  }
+  writeFiles(directory, files)
   return directory
 }
 const shipped = (file: string) => readFileSync(path.join(repositoryRoot, 'patterns', file), 'utf8')

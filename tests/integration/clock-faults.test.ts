@@ -1,16 +1,12 @@
 /** Tests the effect of `skew` faults on service code, and the sweep that injects them. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const createSpec = (files: Record<string, string>, faults: Fault[] = []): RunSpec => ({

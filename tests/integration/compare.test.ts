@@ -1,19 +1,13 @@
 /** Tests the `compare` command. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import type { CostTableRow } from '../../app/analysis/compare/cost-table.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-vi.setConfig({ testTimeout: 180_000 })
-
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-compare-'))
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createSuiteFolder('orrery-compare-')
 
 /** Runs `compare --json` and returns the parsed output. */
 async function runCompare(...args: string[]) {

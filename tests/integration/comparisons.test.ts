@@ -1,8 +1,7 @@
 /** Tests a lab's comparisons, from its files to the measured value of each run. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { runParallelSweep } from '../../app/simulation/supervisor/parallel-sweep.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
 const shop = (calls: number) => `
@@ -40,10 +39,7 @@ const lab: LabFiles = {
 }
 const base: RunSpec = { lab, variant: 'pattern', scenario: 'calm', seed: 1, knobs: {} }
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 2)
-})
+const supervisor = createRealSupervisor(0, 2)
 afterAll(() => supervisor.close())
 
 const runComparisons = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {

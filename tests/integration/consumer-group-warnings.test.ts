@@ -1,6 +1,5 @@
 /** Checks that consumer group warnings appear in a run's result, at the line that subscribed. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { readReleasedLab } from '../support/released-lab.ts'
 
@@ -8,10 +7,7 @@ const lab = readReleasedLab('partitioned-log')
 const lines = lab.files['services/ledger.ts']!.split('\n')
 const line = lines.findIndex((text) => text.startsWith('subscribe(')) + 1
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 test.each([

@@ -1,5 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
@@ -7,18 +5,16 @@ import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { findReadSubjects, selectScheduledCards } from '../../app/progress/study/study-progress.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const root = path.join(import.meta.dirname, '../..')
 
 function openApp() {
-  const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-courses-'))
+  const dataFolder = createTestFolder('orrery-courses-')
   const patternsFolder = path.join(root, 'patterns')
   const fork = createLabProcessForker(path.join(root, 'out/workers/lab.process.js'), 'cold')
   const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
-  onTestFinished(async () => {
-    await app.close()
-    rmSync(dataFolder, { recursive: true, force: true })
-  })
+  onTestFinished(() => app.close())
   return createApiClient(connectInMemory(app.host))
 }
 

@@ -1,18 +1,14 @@
 /** Tests the CPU costs that `lab.ts` declares, in both hosts. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { computeCriticalPath } from '../../app/model/trace/critical-path.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { HandlerByRowIndex } from '../../app/model/trace/indexes/handler-by-row.ts'
 import { OutageIndex } from '../../app/model/trace/indexes/outages.ts'
 import { buildRequestSpans } from '../../app/model/trace/spans.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const app = `import { call, enqueue, handle, log, publish } from 'orrery'

@@ -1,9 +1,8 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/sweep/sampling.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
@@ -11,10 +10,7 @@ import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 2)
-})
+const supervisor = createRealSupervisor(0, 2)
 afterAll(() => supervisor.close())
 
 function shipped(id: string, scenario: string): RunSpec {

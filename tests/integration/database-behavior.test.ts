@@ -1,19 +1,14 @@
 /** Services observe PostgreSQL's behavior on both database backends, in real lab processes. */
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import { sqlWarningMessages } from '../../app/simulation/postgres/sql/sql-warnings.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 interface Setup {
@@ -63,15 +58,9 @@ export default [always('The run ends', () => undefined)]`,
     knobs: {},
     ...(host && { host }),
   }
-  const trace = new TraceReader()
-  const { result } = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { result, trace } = await runWithTrace(supervisor, spec)
   expect(result.error).toBeNull()
-  const logs: string[] = []
-  for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) logs.push(String(trace.payload(row)))
-  }
+  const logs = listLogLines(trace)
   const runWarnings = result.remarks.map(({ line, message }) => [line, message])
   return {
     logs,

@@ -1,18 +1,12 @@
 /** Tests the optional costs, the storage limit, and the read replicas of a lab's databases. */
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
 
-vi.setConfig({ testTimeout: 120_000 })
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const migration = `

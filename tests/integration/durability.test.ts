@@ -2,10 +2,9 @@
  * Verifies that SIGKILL during typing loses no acknowledged write and that the next start is clean.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import os from 'node:os'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { acquireInstanceLock } from '../../main/instance-lock.ts'
 import { CustomLabStore } from '../../main/labs/custom-labs.ts'
 import { AtomicWriter } from '../../main/storage/atomic-writer.ts'
@@ -15,6 +14,7 @@ import { RunHistoryStore } from '../../main/storage/run-history.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
 import { type BundledProgram, bundleTestProgram } from '../fixtures/bundle-program.ts'
 import { FakeWriterClock } from '../fixtures/fake-writer-clock.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 
 let typist: BundledProgram
@@ -24,9 +24,8 @@ beforeAll(async () => {
 })
 afterAll(() => typist.remove())
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-kill-'))
+  folder = createTestFolder('orrery-kill-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** The highest acknowledged write number of each file at the time of the kill. */
 interface KillResult {

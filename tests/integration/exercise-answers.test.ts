@@ -1,8 +1,7 @@
 /** Each exercise that declares `editable` has its own saved answer in the app. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiEventName, ApiEventPayload, ApiParams } from '../../app/contract/api.ts'
 import { createApiClient } from '../../app/contract/client.ts'
@@ -12,6 +11,7 @@ import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { encodeLabArchive, getLabArchivePath } from '../../workers/lab-archive.ts'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
 const lab = 'payment'
 const charge = { lab, exercise: 'charge' }
@@ -21,9 +21,8 @@ const solution = createShop(chargeOrder, '// My answer.')
 const startingShop = createShop('// Charge here.')
 const schedule = { variant: 'mine', scenario: 'small', seed: 1, knobs: {}, faults: [] }
 
-let root: string
+const root = createSuiteFolder('orrery-answers-')
 beforeAll(() => {
-  root = mkdtempSync(path.join(os.tmpdir(), 'orrery-answers-'))
   for (const installation of ['released', 'rebuilt']) {
     writeFiles(path.join(root, installation, 'patterns', lab), createPaymentLabFolder())
   }
@@ -37,14 +36,6 @@ beforeAll(() => {
   const released = { revision: 1, simulation: 2, files: Object.fromEntries(files) }
   writeFileSync(archive, encodeLabArchive([released]))
 })
-afterAll(() => rmSync(root, { recursive: true, force: true }))
-
-function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    writeFileSync(path.join(folder, name), text)
-  }
-}
 
 function openApp(files: Readonly<Record<string, string>> = {}, installation = 'released') {
   const dataFolder = mkdtempSync(path.join(root, 'data-'))

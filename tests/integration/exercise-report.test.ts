@@ -1,15 +1,11 @@
 /** Tests the checklist of an exercise and the report that is derived from a real verdict. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { createExerciseReport } from '../../app/simulation/exercise/exercise-report.ts'
 import { getExerciseTask } from '../../app/simulation/exercise/exercise-task.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 async function report(body: string, fields = '') {

@@ -7,13 +7,13 @@ import { listStoryGaps } from '../../app/analysis/story/list-story-gaps.ts'
 import { toStoryWitness } from '../../app/analysis/story/story-input.ts'
 import { tellStory } from '../../app/analysis/story/tell-story.ts'
 import type { Story } from '../../app/model/protocol/story-types.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createPaymentLab } from '../fixtures/payment-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { readReleasedLab } from '../support/released-lab.ts'
 import { labsFolder } from '../support/test-scope.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
@@ -21,10 +21,7 @@ afterAll(() => supervisor.close())
 const format = (story: Story) => formatStory(story).join('\n')
 
 async function run(spec: Parameters<typeof supervisor.run>[0]) {
-  const trace = new TraceReader()
-  const done = await supervisor.run({ ...spec, history: true }, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { done, trace } = await runWithTrace(supervisor, { ...spec, history: true })
   return { ...done, trace }
 }
 

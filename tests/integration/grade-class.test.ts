@@ -1,17 +1,17 @@
 /** Grades folders of answers that are saved as students save them. */
 import { execFile, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { formatHandIn } from '../../app/analysis/formats/hand-in.ts'
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
 import { createZip } from '../fixtures/create-zip.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
-const cwd = mkdtempSync(path.join(os.tmpdir(), 'orrery-class-'))
+const cwd = createSuiteFolder('orrery-class-')
 const env = {
   ...process.env,
   ORRERY_POSTGRES: '',
@@ -32,11 +32,7 @@ type Result = Record<'student' | 'status' | 'reason', string>
 
 /** Returns each student's status and reason. Without a sandbox, the answers share a process. */
 async function grade(folder: string, files: Record<string, string | Buffer>, flags: string[] = []) {
-  for (const [name, contents] of Object.entries(files)) {
-    const file = path.join(cwd, folder, name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, contents)
-  }
+  writeFiles(path.join(cwd, folder), files)
   const { stdout } = await orrery('grade', folder, '--json', '--no-sandbox', ...flags)
   const results: Result[] = JSON.parse(stdout).results
   return Object.fromEntries(
@@ -55,7 +51,6 @@ beforeAll(async () => {
   good = read('good/shop.ts')
   start = read('start/shop.ts')
 }, timeout)
-afterAll(() => rmSync(cwd, { recursive: true }))
 
 test('passes 15 correct answers that were saved awkwardly', { timeout }, async () => {
   const inventory = read('start/inventory.ts')

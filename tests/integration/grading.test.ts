@@ -2,11 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
 import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -20,7 +19,7 @@ const lab = {
     .files,
 }
 const exercise = 'announce-a-cancellation'
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 
 /** Returns the reference solution with `statement` inserted before `anchor`. */
 const insertBefore = (anchor: string, statement: string) =>
@@ -35,9 +34,6 @@ const insertHeldEvent = (client: string) => `if (order.quantity >= 3)
  */
 const code = insertBefore('  return { accepted', insertHeldEvent('db'))
 
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
 afterAll(() => supervisor.close())
 
 const grade = async (more: Partial<ExerciseSubmission> = {}) =>

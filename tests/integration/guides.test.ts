@@ -1,7 +1,5 @@
 /** Tests the storage of guides, and their queries on the embedded PostgreSQL. */
 
-import { mkdtempSync, rmSync } from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { gradeQuestion, listCorrectAttempts } from '../../app/content/guide/grade-question.ts'
@@ -13,6 +11,7 @@ import { startBackend } from '../../main/start-backend.ts'
 import { countRowsRead } from '../../resources/guides/data-modeling/keys.ts'
 import { worksheets } from '../../resources/guides/worksheets.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const root = path.join(import.meta.dirname, '../..')
 const patternsFolder = path.join(root, 'patterns')
@@ -20,13 +19,10 @@ const guide = 'data-modeling'
 const { questions, cards } = readGuides(patternsFolder).find(({ id }) => id === guide)!
 
 function openApp() {
-  const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-guides-'))
+  const dataFolder = createTestFolder('orrery-guides-')
   const fork = createLabProcessForker(path.join(root, 'out/workers/lab.process.js'), 'cold')
   const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
-  onTestFinished(async () => {
-    await app.close()
-    rmSync(dataFolder, { recursive: true, force: true })
-  })
+  onTestFinished(() => app.close())
   return createApiClient(connectInMemory(app.host))
 }
 

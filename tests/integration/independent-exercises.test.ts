@@ -1,16 +1,12 @@
 /** Tests exercises that declare `editable`: their files, default trials, and commands. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const lab = createPaymentLab()
@@ -177,13 +173,8 @@ export default [sometimes('drawn', (run) => ({
 })
 
 test('writes, runs, and grades the starting code on the command line', async () => {
-  const root = mkdtempSync(path.join(tmpdir(), 'orrery-exercise-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
-  for (const [name, text] of Object.entries(createPaymentLab("alias: 'pay'").files)) {
-    const file = path.join(root, 'payment', name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, text)
-  }
+  const root = createTestFolder('orrery-exercise-')
+  writeFiles(path.join(root, 'payment'), createPaymentLab("alias: 'pay'").files)
   const cli = (...args: string[]) =>
     runOrreryCliIn(root, 'exercise', './payment', exercise, ...args)
   const shop = path.join(root, 'answer', 'shop.ts')

@@ -1,6 +1,5 @@
 /** Tests the storage of interviews, and the debrief that derives from a record. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
@@ -16,6 +15,7 @@ import { summarizeInterview } from '../../app/progress/interview/summarize-inter
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const root = path.join(import.meta.dirname, '../..')
 const patternsFolder = path.join(root, 'patterns')
@@ -25,13 +25,10 @@ const toDate = (day: number): string => `2026-01-0${day}T00:00:00.000Z`
 const start = (day: number) => createRecord(getStartingBoard(shortener), toDate(day), true)
 
 function openApp() {
-  const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-interviews-'))
+  const dataFolder = createTestFolder('orrery-interviews-')
   const fork = createLabProcessForker(path.join(root, 'out/workers/lab.process.js'), 'cold')
   const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
-  onTestFinished(async () => {
-    await app.close()
-    rmSync(dataFolder, { recursive: true, force: true })
-  })
+  onTestFinished(() => app.close())
   return { api: createApiClient(connectInMemory(app.host)), dataFolder }
 }
 

@@ -1,29 +1,19 @@
 /** Tests the command line with labs in the user's own folders. */
 import { exec, execFile } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
-vi.setConfig({ testTimeout: 180_000 })
-
-let cwd = ''
-beforeAll(() => {
-  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-lab-folder-'))
-}, 180_000)
-afterAll(() => rmSync(cwd, { recursive: true, force: true }))
+const cwd = createSuiteFolder('orrery-lab-folder-')
 
 const orrery = (...args: string[]) => runOrreryCliIn(cwd, ...args)
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 function write(folder: string, files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(files)) {
-    const file = path.join(cwd, folder, name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, text)
-  }
+  writeFiles(path.join(cwd, folder), files)
 }
 /** Executes the command that follows a label in the output, as a user would in a shell. */
 const runSuggested = (label: string, output: string) =>

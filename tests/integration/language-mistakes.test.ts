@@ -1,12 +1,9 @@
-/** Makes typical mistakes in the solutions of shipped exercises, and reads what `exercise` says. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
 import { writeStartingCode } from '../../workers/cli/write-starting-code.ts'
 import { closeLabSessions, withLabSession } from '../labs/verification/lab-session.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 afterAll(closeLabSessions)
 
@@ -71,8 +68,7 @@ test.each([
   withLabSession(labId, async ({ lab, description, solutions }) => {
     const exercise = description.exercises.find((candidate) => candidate.id === id)!
     const { edits } = solutions.find((solution) => solution.exercise === id)!
-    const folder = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const folder = createTestFolder('orrery-answer-')
     const mistake = { file: exercise.editable![0]!, find, put }
     writeStartingCode(folder, buildAnswerCode(lab.files, exercise, [...edits, mistake]))
     const { out, error } = await runOrreryCli('exercise', labId, id, '--code', folder)

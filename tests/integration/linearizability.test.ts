@@ -1,13 +1,9 @@
 /** Runs the linearizability check from the manual in a lab. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { afterAll, expect, test } from 'vitest'
 import { createRealSupervisor } from '../support/build.ts'
 import { readRepositoryFile } from '../support/source-files.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const example = /## Linearizability[^`]*`[^`]*`[^`]*```ts\n([\s\S]*?)```/.exec(

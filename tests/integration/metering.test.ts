@@ -1,17 +1,13 @@
 /** Tests the costs and limits of metered services and of a broker with limited capacity. */
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 import type { MeterSpec } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const sdk = `import { call, consume, db, enqueue, every, handle, log, platform, publish, serve, sleep, state } from 'orrery'\n`

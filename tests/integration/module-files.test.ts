@@ -1,19 +1,15 @@
 /** Runs code with modules through grading and the command line. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { Edit } from '../../app/model/sdk/orrery.d.ts'
 import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const exercises = `import { always, exercise } from 'orrery'
@@ -50,8 +46,7 @@ handle('go', (n: number) => n * factor)`,
 })
 
 test('a run with --code saves its modules in a replay that is reproduced', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'orrery-modules-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTestFolder('orrery-modules-')
   mkdirSync(path.join(folder, 'lib'))
   const service = `import { handle } from 'orrery'
 import { reserve } from './lib/stock.ts'

@@ -1,8 +1,7 @@
 /** Tests a lab that uses patches, `shared.json`, and imports from `checks.ts`. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { findDataPathProblem } from '../../app/contract/data-folder-paths.ts'
 import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.ts'
 import { extractCodeSources } from '../../main/consent/collect-code-sources.ts'
@@ -15,6 +14,7 @@ import {
 import { describeLab } from '../../workers/simulation/describe-lab.ts'
 import { runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
 const service = (result: number) =>
   `import { handle } from 'orrery'\nhandle('get', () => ${result})\n`
@@ -40,21 +40,16 @@ const files = {
     export default [exercise({ id: 'two', title, task: '', scenario: 'steady', check, solution })]`,
 }
 
-let cwd = ''
+const cwd = createSuiteFolder('orrery-patches-')
 let realm: SimulationRealm
 beforeAll(() => {
-  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-patches-'))
   realm = createSimulationRealm(path.join(repositoryRoot, 'out', 'workers', 'realm.js'))
 })
-afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 
 const orrery = (...args: string[]) => runOrreryCliIn(cwd, ...args)
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 function write(folder: string, contents: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries(contents)) {
-    mkdirSync(path.dirname(path.join(cwd, folder, name)), { recursive: true })
-    writeFileSync(path.join(cwd, folder, name), text)
-  }
+  writeFiles(path.join(cwd, folder), contents)
 }
 const load = (changes: Readonly<Record<string, string>> = {}) =>
   loadLabDefinition(realm, {

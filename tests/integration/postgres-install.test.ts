@@ -7,15 +7,13 @@ import {
   existsSync,
   lstatSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   renameSync,
   rmSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { bundlePostgres } from '../../scripts/packaging/bundle-postgres.mjs'
 import { SocketConnection } from '../../workers/postgres/server/connection.ts'
 import {
@@ -31,13 +29,13 @@ import {
 import { startWithPgCtl } from '../../workers/postgres/server/pg-ctl.ts'
 import { writeMockPackageManager } from '../fixtures/package-manager.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-install-'))
+  folder = createTestFolder('orrery-install-')
   chmodSync(folder, 0o755)
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const isWindows = process.platform === 'win32'
 

@@ -9,8 +9,6 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import {
@@ -21,6 +19,7 @@ import {
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
+import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 const describeWithServer = describe.skipIf(installedPostgresBinaries === null)
@@ -39,15 +38,9 @@ const createSpec = (lab: LabFiles, overrides: Partial<RunSpec> = {}): RunSpec =>
 async function runAndCollectLogs(
   spec: RunSpec,
 ): Promise<{ done: RunDoneReport; logged: string[] }> {
-  const trace = new TraceReader()
-  const done = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { done, trace } = await runWithTrace(supervisor, spec)
   expect(done.result.error).toBeNull()
-  const logged: string[] = []
-  for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) logged.push(String(trace.payload(row)))
-  }
+  const logged = listLogLines(trace)
   return { done, logged }
 }
 

@@ -1,6 +1,5 @@
 /** Tests that sweeps, verification, and grading find the races that the embedded database hides. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
@@ -11,6 +10,7 @@ import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink
 import { formatPassedRaceKey } from '../../workers/simulation/grading-runs.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const createWallet = (lock: string) => `import { db, handle, sleep } from 'orrery'
 await db.migrate('create table wallets (balance int); insert into wallets values (0)')
@@ -62,17 +62,15 @@ const files = {
 const lab = { id: 'wallet', files }
 
 let supervisor: Supervisor
-let cwd = ''
+const cwd = createSuiteFolder('orrery-races-')
 beforeAll(() => {
   supervisor = createRealSupervisor(0, 1)
-  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-races-'))
   mkdirSync(path.join(cwd, 'wallet/services'), { recursive: true })
   for (const [name, text] of Object.entries(files))
     writeFileSync(path.join(cwd, 'wallet', name), text)
 })
 afterAll(() => {
   supervisor.close()
-  rmSync(cwd, { recursive: true, force: true })
 })
 afterEach(() => vi.unstubAllEnvs())
 

@@ -1,13 +1,12 @@
 /** Tests saving and replaying runs on the command line. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-replay-'))
+const folder = createSuiteFolder('orrery-replay-')
 const at = (name: string) => path.join(folder, name)
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'
 const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'crash-between']

@@ -1,21 +1,17 @@
 /** Tests that `merge` turns the results of `--shard` into the result of one unsharded command. */
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { completeLab, createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
 import { runOrreryCliIn } from '../support/build.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
-let cwd = ''
+const cwd = createSuiteFolder('orrery-shards-')
 const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 
 function write(files: Record<string, string>, folder = '.') {
-  for (const [name, text] of Object.entries(files)) {
-    const file = path.join(cwd, folder, name)
-    mkdirSync(path.dirname(file), { recursive: true })
-    writeFileSync(file, text)
-  }
+  writeFiles(path.join(cwd, folder), files)
 }
 
 async function runShards(command: string, total: number, folder: string) {
@@ -45,10 +41,8 @@ const counter = createFixtureLab({
 })
 
 beforeAll(() => {
-  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-shards-'))
   write(counter, 'counter')
 })
-afterAll(() => rmSync(cwd, { recursive: true, force: true }))
 
 describe('sweep', () => {
   const mix = 'sweep ./counter --mode mix --seeds 7 --max 60'

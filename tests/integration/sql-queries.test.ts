@@ -3,25 +3,18 @@
  * history, and no query may change the run.
  */
 
-import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
-import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { readReleasedLab } from '../support/released-lab.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
 const lab = (id: string): LabFiles => readReleasedLab(id)
 
-let supervisor: Supervisor
-beforeAll(() => {
-  const program = fileURLToPath(new URL('../../out/workers/lab.process.js', import.meta.url))
-  const fork = createLabProcessForker(program, 'cold')
-  supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 /** Executes a run and returns its report and a function that queries it. */

@@ -1,25 +1,17 @@
 /** Tests how `npm start` chooses between a window and the browser, using a fake Electron. */
 import { type ChildProcess, spawn } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import os from 'node:os'
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const isPosix = process.platform !== 'win32'
 let folder: string
 const started: ChildProcess[] = []
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-start-'))
+  folder = createTestFolder('orrery-start-')
   for (const name of ['main/orrery.mjs', 'main/launcher']) {
     cpSync(path.join(repositoryRoot, name), path.join(folder, name), { recursive: true })
   }
@@ -27,7 +19,6 @@ beforeEach(() => {
 })
 afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL')
-  rmSync(folder, { recursive: true, force: true })
 })
 
 function write(name: string, text: string): string {

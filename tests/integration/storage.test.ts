@@ -1,19 +1,12 @@
 /** Tests database failures and per-instance disks with real lab processes. */
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { EventKind } from '../../app/model/trace/format.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
-vi.setConfig({ testTimeout: 120_000 })
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 /** The `store` service inserts one row every 10 ms and logs each failed insert. */
@@ -54,14 +47,8 @@ async function run(
 ): Promise<CompletedRun> {
   const settings = { lab: files, variant: 'pattern', scenario: 'all', seed: 1, knobs: {}, faults }
   const spec: RunSpec = { ...settings, history }
-  const trace = new TraceReader()
-  const done = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
-  const logged: string[] = []
-  for (let row = 1; row <= trace.count; row++) {
-    if (trace.kind(row) === EventKind.log) logged.push(String(trace.payload(row)))
-  }
+  const { done, trace } = await runWithTrace(supervisor, spec)
+  const logged = listLogLines(trace)
   return { done, spec, logged }
 }
 

@@ -1,16 +1,10 @@
 /** Tests the parts of `orrery verify` that grade solutions and mutants. */
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import { type VerificationOptions, verifyLab } from '../../app/content/verify/verify-lab.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
-vi.setConfig({ testTimeout: 180_000 })
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-}, 180_000)
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const protocols = {

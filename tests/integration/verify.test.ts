@@ -1,16 +1,13 @@
 /** Tests `orrery verify` on small labs with known defects. */
 import { exec } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import {
   type PartReport,
   type VerificationOptions,
   verifyLab,
 } from '../../app/content/verify/verify-lab.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import {
@@ -22,18 +19,12 @@ import {
 } from '../fixtures/verify-labs.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
-vi.setConfig({ testTimeout: 180_000 })
-
-let supervisor: Supervisor
-let cwd = ''
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 2)
-  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-verify-'))
-}, 180_000)
+const supervisor = createRealSupervisor(0, 2)
+const cwd = createSuiteFolder('orrery-verify-')
 afterAll(() => {
   supervisor.close()
-  rmSync(cwd, { recursive: true, force: true })
 })
 
 async function verifyPart(
@@ -392,10 +383,7 @@ describe('content', () => {
 describe('command line', () => {
   const orrery = (...args: string[]) => runOrreryCliIn(cwd, 'verify', ...args)
   function write(folder: string, files: LabFileTexts): void {
-    for (const [name, text] of Object.entries(files)) {
-      mkdirSync(path.dirname(path.join(cwd, folder, name)), { recursive: true })
-      writeFileSync(path.join(cwd, folder, name), text)
-    }
+    writeFiles(path.join(cwd, folder), files)
   }
 
   test('exits with 3 and prints a command that reproduces the finding', {

@@ -3,9 +3,8 @@ import { chmodSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 /** A temporary folder with one marker file. Lab code must not read the file or add another. */
 export class MarkerFolder {
@@ -34,11 +33,6 @@ export async function runWithLog(
   supervisor: Supervisor,
   spec: RunSpec,
 ): Promise<{ done: RunDoneReport; logged: string[] }> {
-  const trace = new TraceReader()
-  const done = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
-  const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
-  const logs = rows.filter((row) => trace.kind(row) === EventKind.log)
-  return { done, logged: logs.map((row) => String(trace.payload(row))) }
+  const { done, trace } = await runWithTrace(supervisor, spec)
+  return { done, logged: listLogLines(trace) }
 }

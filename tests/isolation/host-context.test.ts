@@ -2,21 +2,15 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
-vi.setConfig({ testTimeout: 120_000 })
-
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 let marker: MarkerFolder
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
 afterAll(() => supervisor.close())
 beforeEach(() => {
   marker = new MarkerFolder()

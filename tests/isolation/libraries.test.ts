@@ -1,16 +1,12 @@
 /** Built-in modules and libraries expose no host objects and share no state between instances. */
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, describe, expect, test, vi } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { compileLibrary } from '../../workers/compile/compile-library.ts'
 import { closeTestRunner, createTestRunner, observeRun } from '../fixtures/sweep-parity.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 /**

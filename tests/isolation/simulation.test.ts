@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import {
   createIsolationRunSpec,
@@ -78,12 +79,12 @@ test('delivers a message that is too large for the trace and marks its payload a
   timeout: 120_000,
 }, async () => {
   const code = createServiceWithHandler("  await publish('topic', { text: 'x'.repeat(100 << 20) })")
-  const trace = new TraceReader()
   const limits = { memoryMb: 1_024, stillMs: 10_000 }
-  const work = supervisor.run({ ...createIsolationRunSpec(code), limits }, (report) => {
-    if (report.type === 'trace') trace.append(report)
+  const { result, trace } = await runWithTrace(supervisor, {
+    ...createIsolationRunSpec(code),
+    limits,
   })
-  expect((await work.done).result.error).toBeNull()
+  expect(result.error).toBeNull()
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const sent = rows.filter((row) => trace.kindName(row) === 'publish')
   expect(sent.map((row) => trace.payload(row))).toEqual(

@@ -1,18 +1,14 @@
 /** SQL from a lab never runs with superuser privileges on the PostgreSQL server. */
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 let marker: MarkerFolder
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
 afterAll(() => supervisor.close())
 beforeEach(() => {
   marker = new MarkerFolder()

@@ -4,11 +4,11 @@
  * durations.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
+import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import { createServiceWithHandler, type FaultyServiceCase } from './isolation-lab.ts'
 
@@ -146,29 +146,16 @@ const threadCases: readonly ThreadCase[] = [
   reuseCase('a query that waits for its own transaction', { isLong: true }),
 ]
 
-let supervisor: Supervisor
+const supervisor = createRealSupervisor()
 
 beforeAll(async () => {
-  supervisor = createRealSupervisor()
   await expectHealthyRun()
 })
 afterAll(() => supervisor.close())
 
-interface Run {
-  readonly done: RunDoneReport
-  readonly trace: TraceReader
-}
-async function runWithTrace(runSpec: RunSpec): Promise<Run> {
-  const trace = new TraceReader()
-  const work = supervisor.run(runSpec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  })
-  return { done: await work.done, trace }
-}
-
 /** Asserts that a healthy run succeeds: three calls, each through two threads and a database. */
 async function expectHealthyRun(): Promise<void> {
-  const { done, trace } = await runWithTrace(spec())
+  const { done, trace } = await runWithTrace(supervisor, spec())
   const { result } = done
   expect(result.error).toBeNull()
   expect(result.checks.map(({ held }) => held)).toEqual([true, true])
@@ -198,6 +185,7 @@ test.concurrent.each(threadCases)(
     const { code, problem, expectedMessage, line } = attack
     const runSpec = spec(code)
     const { done, trace } = await runWithTrace(
+      supervisor,
       attack.isLong ? { ...runSpec, scenario: 'whole' } : runSpec,
     )
     const { error } = done.result
@@ -241,7 +229,7 @@ test('records events in program order', { timeout: 120_000 }, async () => {
   const code = createServiceWithHandler(
     "  log('before', payload.n)\n  void publish('told', payload.n)\n  void call('other', 'echo', 1)\n  log('after', payload.n)",
   ).replace('import { call', 'import { log, call')
-  const { done, trace } = await runWithTrace({ ...spec(code), scenario: 'whole' })
+  const { done, trace } = await runWithTrace(supervisor, { ...spec(code), scenario: 'whole' })
   expect(done.result.error).toBeNull()
   const kinds: string[] = []
   for (let row = 1; row <= trace.count; row++) {
@@ -265,7 +253,7 @@ test('keeps committed data when an instance crashes after a query and restarts',
       restartAfterMs: 100,
     },
   ] as const
-  const { done, trace } = await runWithTrace({ ...spec(), faults })
+  const { done, trace } = await runWithTrace(supervisor, { ...spec(), faults })
   expect(done.result.error).toBeNull()
   const rows = (kind: number) =>
     Array.from({ length: trace.count }, (_, i) => i + 1).filter((row) => trace.kind(row) === kind)

@@ -1,8 +1,7 @@
 /** Verifies that the third-party notices cover everything that the library bundles contain. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import {
   bundledPackages,
   getNpmPackageName,
@@ -10,8 +9,9 @@ import {
 } from '../../app/model/sdk/libraries.ts'
 import { appendLicences, formatBundleLicences } from '../../scripts/build/licences.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-licenses-'))
+const folder = createSuiteFolder('orrery-licenses-')
 let sections: { name: string; text: string }[]
 
 beforeAll(() => {
@@ -24,7 +24,6 @@ beforeAll(() => {
     .split(/\n## (?=\S+ - \d)/)
     .map((text) => ({ name: text.split(' ')[0]!, text }))
 })
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const findSections = (name: string) => sections.filter((section) => section.name === name)
 

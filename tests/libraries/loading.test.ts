@@ -1,15 +1,11 @@
 /** Verifies that every advertised import loads, and that unsupported APIs fail with a reason. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
 import { bundledPackages, listPackageSpecifiers } from '../../app/model/sdk/libraries.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const specifiers = [

@@ -1,17 +1,13 @@
 /** Runs each probe in the simulation and on Node.js, and compares the results. */
-import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { runEpochMs } from '../../app/model/protocol/run-epoch.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
 const probesWithRealTimers = new Set(['node-async-hooks', 'node-timers-promises'])
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterEach(() => vi.useRealTimers())
 afterAll(() => supervisor.close())
 

@@ -1,14 +1,14 @@
 /** Verifies that replays record library versions and use them to explain a divergence. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
 import { explainReplayVersionDivergence } from '../../app/analysis/replay/version-changes.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-library-replay-'))
+const folder = createSuiteFolder('orrery-library-replay-')
 const file = path.join(folder, 'run.orrery')
 const { version } = JSON.parse(readFileSync('node_modules/opossum/package.json', 'utf8'))
 let saved: Replay
@@ -21,7 +21,6 @@ beforeAll(async () => {
   await runOrreryCli('run', 'retry', '--code', code, '--save', file)
   saved = JSON.parse(readFileSync(file, 'utf8'))
 })
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('records the imported libraries and the libraries that they load', () => {
   expect(Object.keys(saved.libraries!)).toEqual(['events', 'opossum'])

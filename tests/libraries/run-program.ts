@@ -1,8 +1,9 @@
 /** Runs a small lab whose service `app` is called three times, and returns what it logged. */
 import type { LabFiles, RunResult, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
+import type { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 export interface LoggedLine {
   readonly text: string
@@ -46,10 +47,7 @@ export async function runProgram(
   supervisor: Supervisor,
   spec: RunSpec,
 ): Promise<{ result: RunResult; trace: TraceReader; logs: LoggedLine[]; texts: string[] }> {
-  const trace = new TraceReader()
-  const { result } = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { result, trace } = await runWithTrace(supervisor, spec)
   const logs: LoggedLine[] = []
   for (let row = 1; row <= trace.count; row++) {
     if (trace.kind(row) !== EventKind.log) continue

@@ -1,9 +1,8 @@
 /** Verifies that runs with `pg` are deterministic, and that sweeps find faults in its users. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import {
   closeTestRunner,
@@ -16,10 +15,7 @@ import { repositoryRoot } from '../support/source-files.ts'
 import { runProgram } from './run-program.ts'
 import { createSqlProbeSpec, sqlLibraryProbeNames } from './sql-probe-specs.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
+const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const databases = installedPostgresBinaries === null ? ['{}'] : ['{}', '{ sessions: 2 }']

@@ -1,12 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { exampleNames } from '../../app/design/model/examples.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-const root = mkdtempSync(path.join(tmpdir(), 'orrery-board-'))
-afterAll(() => rmSync(root, { recursive: true }))
+const root = createSuiteFolder('orrery-board-')
 const timeout = 300_000
 
 async function create(example: string, edit = (text: string) => text) {

@@ -1,7 +1,6 @@
 /** Any finished model, with any names and any parts, yields code that compiles and starts. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { compileModel } from '../../app/design/model/compile-model.ts'
@@ -11,14 +10,14 @@ import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board
 import { changeBoard } from '../challenges/board-changes.ts'
 import { sampleBoards } from '../challenges/random-boards.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 import { createBoardTester, library } from './board-tester.ts'
 import { awkwardNames, createRandomModel } from './random-models.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-models-'))
+const folder = createSuiteFolder('orrery-models-')
 const { testBoard, close } = createBoardTester()
 afterAll(() => {
   close()
-  rmSync(folder, { recursive: true })
 })
 
 const createPlainBoard = (seed: number) =>

@@ -1,15 +1,15 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createAffectedUnitFinder } from '../../scripts/test/selection/affected-units.mjs'
 import { orderAffectedUnits, shuffleUnits } from '../../scripts/test/selection/order-units.mjs'
 import { readChanges } from '../../scripts/test/selection/recent-changes.mjs'
 import { createScheduler } from '../../scripts/test/selection/schedule.mjs'
 import { planPhases } from '../../scripts/test/selection/selected-steps.mjs'
 import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const units = shuffleUnits(listSelectableUnits(false), 1)
 const findAffected = createAffectedUnitFinder(units)
@@ -98,8 +98,7 @@ test('with a base, every changed lab precedes the other tests, and nothing start
 })
 
 function createFolder(): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'orrery-changes-'))
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const folder = createTestFolder('orrery-changes-')
   return folder
 }
 

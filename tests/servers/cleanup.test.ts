@@ -12,13 +12,13 @@ import {
   readFileSync,
   readlinkSync,
   rmSync,
-  writeFileSync,
 } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
+import { writeFiles } from '../support/temporary-files.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 import {
   type ExistingServers,
@@ -78,10 +78,7 @@ describe.skipIf(!hasServers || process.platform !== 'linux')('a killed run', () 
     root = mkdtempSync(path.join(os.tmpdir(), 'orrery-kill-'))
     // A server that root starts runs as another user.
     chmodSync(root, 0o755)
-    for (const [name, text] of Object.entries(sampleLab.files)) {
-      mkdirSync(path.dirname(path.join(root, 'sample', name)), { recursive: true })
-      writeFileSync(path.join(root, 'sample', name), text)
-    }
+    writeFiles(path.join(root, 'sample'), sampleLab.files)
     existing = await startExistingServers()
   })
   afterAll(async () => {

@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 import {
   type ExistingServers,
   hasServers,
@@ -23,10 +23,7 @@ afterAll(() => supervisor.close())
 
 async function run(changes: Partial<RunSpec>) {
   const base = { lab: sampleLab, variant: 'pattern', scenario: 'orders', seed: 1, knobs: {} }
-  const trace = new TraceReader()
-  const done = await supervisor.run({ ...base, host: 'servers', ...changes }, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { done, trace } = await runWithTrace(supervisor, { ...base, host: 'servers', ...changes })
   const rows = Array.from({ length: trace.count }, (_, index) => index + 1)
   const findRows = (kind: number) => rows.filter((row) => trace.kind(row) === kind)
   return { ...done, trace, rows, findRows }

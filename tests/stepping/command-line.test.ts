@@ -1,16 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
 
 const readJson = async (...args: string[]) =>
   JSON.parse((await runOrreryCli(...args, '--json')).out)
 const bucketFile = 'lib/token-bucket.ts'
 
 test('prints the values of a wrong answer, of one of its lines, and of one request', async () => {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-step-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTestFolder('orrery-step-')
   await runOrreryCli('exercise', 'rate-limiting', 'cap-the-bucket', '--start', folder)
   const lines = readFileSync(path.join(folder, bucketFile), 'utf8').split('\n')
   const line = lines.findIndex((text) => text.includes('if (!bucket)')) + 1

@@ -4,18 +4,15 @@ import { StepVariables } from '../../app/analysis/stepping/step-variables.ts'
 import { SteppedRun } from '../../app/analysis/stepping/stepped-run.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { StepFlow, StepQuestion } from '../../app/model/protocol/step-recording.ts'
-import { TraceReader } from '../../app/model/trace/reader.ts'
 import { askAboutSteps } from '../../app/simulation/supervisor/ask-about-steps.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 
 /**
  * Executes and records a run. It throws if the recording is refused, as for another fingerprint.
  */
 export async function record(supervisor: Supervisor, spec: RunSpec) {
-  const trace = new TraceReader()
-  const done = await supervisor.run({ ...spec, history: true }, (report) => {
-    if (report.type === 'trace') trace.append(report)
-  }).done
+  const { done, trace } = await runWithTrace(supervisor, { ...spec, history: true })
   const ask = (question: StepQuestion) => askAboutSteps(supervisor, spec, done.result, question)
   const flow = await ask({ kind: 'flow' })
   if (flow.kind === 'refused') throw new Error(flow.message)

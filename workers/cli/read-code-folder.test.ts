@@ -1,22 +1,18 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { createTestFolder, writeFiles } from '../../tests/support/temporary-files.ts'
 import { readCodeFolder } from './read-code-folder.ts'
 
 const lab = { id: 'shop', files: { 'services/order.ts': 'old', 'services/shipping.ts': 'old' } }
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-code-'))
+  folder = createTestFolder('orrery-code-')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Writes the files, reads the folder, and returns the code and the warnings. */
 function read(files: Readonly<Record<string, string | Uint8Array>>, target = lab) {
-  for (const [name, data] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    writeFileSync(path.join(folder, name), data)
-  }
+  writeFiles(folder, files)
   const warnings: string[] = []
   return {
     code: readCodeFolder(folder, target, 'pattern', (line) => warnings.push(line)),

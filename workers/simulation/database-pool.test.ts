@@ -1,20 +1,19 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { beforeAll, expect, test, vi } from 'vitest'
 import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-database.ts'
 import { PgMessageWriter } from '../../app/simulation/postgres/wire/message-writer.ts'
 import { executeSqlAsText } from '../../app/simulation/postgres/wire/query-as-text.ts'
 import type { PostgresTransport } from '../../app/simulation/postgres/wire/transport-interface.ts'
 import * as realm from '../../app/simulation/runtime/realm-api.ts'
+import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
 import { loadTestPostgresImage } from '../postgres/embedded/test-fixtures.ts'
 import { isRunProblem } from './compile-lab.ts'
 import { DatabasePool } from './database-pool.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-pool-'))
+const folder = createSuiteFolder('orrery-pool-')
 const image = path.join(folder, 'image.bin')
 beforeAll(async () => writeFileSync(image, await loadTestPostgresImage()))
-afterAll(() => rmSync(folder, { recursive: true }))
 
 test('reuses cached databases and supports runs that exceed the cache size', async () => {
   // Ignore the memory used to build the image, so that memory pressure evicts nothing.

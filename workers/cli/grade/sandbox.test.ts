@@ -1,12 +1,11 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { existsSync, mkdirSync, readlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import { createSuiteFolder } from '../../../tests/support/temporary-files.ts'
 import { buildBubblewrapArgs, openSandbox } from './sandbox.ts'
 
-const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-sandbox-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createSuiteFolder('orrery-sandbox-')
 afterEach(() => void vi.unstubAllEnvs())
 
 function write(name: string, text = `${name}\n`): string {

@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { createTestFolder } from '../../../tests/support/temporary-files.ts'
 import { formatProblemLine } from '../output/run-report.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 import { deriveLabId, normalizeFolderArgument } from './paths.ts'
@@ -11,10 +11,9 @@ const labCode = "import { handle } from 'orrery'\n"
 let root = ''
 let folder = ''
 beforeEach(() => {
-  root = mkdtempSync(path.join(tmpdir(), 'orrery-folder-'))
+  root = createTestFolder('orrery-folder-')
   folder = normalizeFolderArgument(path.join(root, 'My Café'))
 })
-afterEach(() => rmSync(root, { recursive: true, force: true }))
 
 function write(names: readonly string[], text: string | Uint8Array = labCode): void {
   for (const name of names) {

@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
-import os from 'node:os'
 import path from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
+import { createTestFolder } from '../../../tests/support/temporary-files.ts'
 import { writeFileFromChunks } from './write-file.ts'
 
 vi.mock('node:fs/promises', { spy: true })
@@ -13,8 +13,7 @@ vi.mock(import('../../retry-rename.ts'), async (importOriginal) => {
 })
 
 test('writes a file that another program holds open for a moment', async () => {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-write-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTestFolder('orrery-write-')
   const file = path.join(folder, 'trace.json')
   vi.mocked(rename).mockRejectedValueOnce({ code: 'EBUSY' })
   await writeFileFromChunks(file, ['[', ']'])

@@ -3,7 +3,6 @@ import {
   chownSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -14,11 +13,12 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import {
   formatMachineInfoArg,
   parseMachineInfoArg,
 } from '../../../app/simulation/supervisor/machine-info.ts'
+import { createTestFolder } from '../../../tests/support/temporary-files.ts'
 import {
   findCacheFolder,
   restoreDataDirectoryTemplate,
@@ -33,12 +33,11 @@ const restore = (): boolean =>
   restoreDataDirectoryTemplate(resolvePath('cache'), 'template', resolvePath('target'))
 
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-cache-'))
+  folder = createTestFolder('orrery-cache-')
   mkdirSync(resolvePath('source', 'empty'), { recursive: true })
   writeFileSync(resolvePath('source', 'file'), 'contents')
   store()
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 function expectRecreated(): void {
   expect(restore()).toBe(false)

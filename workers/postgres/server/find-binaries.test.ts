@@ -1,12 +1,11 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { createTestFolder } from '../../../tests/support/temporary-files.ts'
 import { shortenWindowsPath } from './find-binaries.ts'
 
 test('a folder gets an ASCII path on Windows, and keeps its path elsewhere', () => {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'Jürgen & 美咲 '))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const folder = createTestFolder('Jürgen & 美咲 ')
   writeFileSync(path.join(folder, 'file'), '')
   const short = shortenWindowsPath(folder)
   expect(readdirSync(short)).toEqual(['file'])
