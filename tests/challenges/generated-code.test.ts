@@ -15,6 +15,7 @@ import {
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
+import { isThoroughTestRun, sampleEvery } from '../support/test-scope.ts'
 import { changeBoard } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 import { sampleBoards } from './random-boards.ts'
@@ -45,7 +46,8 @@ function expectSuccess(tool: string, ...args: string[]): void {
 test('generated code is strictly typed and formatted, and has no unused declarations', () => {
   for (const challenge of challenges) {
     const references = [1, 2, 3, 4].map((stage) => getReferenceBoard(challenge, stage))
-    const boards = [getStartingBoard(challenge), ...references, ...sampleBoards(challenge, 20)]
+    const random = sampleBoards(challenge, isThoroughTestRun ? 20 : 8)
+    const boards = [getStartingBoard(challenge), ...references, ...random]
     const hash = { 'blocks/hash.ts': getBuildingBlocks(challenge)['blocks/hash.ts']! }
     for (const [index, files] of generate(challenge, boards).entries()) {
       for (const [file, text] of Object.entries({ ...files, ...hash }))
@@ -78,7 +80,7 @@ test.each(challenges)('random boards of $id start and run without a warning', as
   const shortened = { ...spec, trials: { ...spec.trials, basic } }
   const source = { [`${challenge.id}/challenge.ts`]: `export default ${JSON.stringify(shortened)}` }
   const library = { ...challenge.library, ...source }
-  for (const files of generate(challenge, sampleBoards(challenge, 4))) {
+  for (const files of sampleEvery(2, generate(challenge, sampleBoards(challenge, 4)))) {
     const design = prepareDesign({ ...challenge, spec: shortened, library }, files)
     const { result } = await host.run(createDesignRunSpec(design, 'basic', 1), () => {})
     expect(result.error).toBeNull()

@@ -1,8 +1,8 @@
-/** A figure of edited code must not claim what only the original code does. */
-import { readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
-import { repositoryRoot as root } from '../support/source-files.ts'
-import { drawFigures } from './draw-figures.tsx'
+import { afterAll, expect, test } from 'vitest'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { labsFolder } from '../support/test-scope.ts'
+import { drawLabFigures } from './draw-figures.tsx'
 import { listTexts } from './view-samples.ts'
 
 interface Case {
@@ -133,13 +133,19 @@ const cases: readonly Case[] = [
   },
 ]
 
+const supervisor = createRealSupervisor()
+afterAll(() => supervisor.close())
+
 test.each(cases)('$lab draws what its edited code did', async (testCase) => {
   const { lab, address, edit, shows, omits } = testCase
   const [file, before, after] = edit
-  const original = readFileSync(`${root}/patterns/${lab}/services/${file}`, 'utf8')
+  const files = readLabFiles(labsFolder, lab)
+  const original = files.files[`services/${file}`]!
   expect(original).toContain(before)
   const code = { [file]: original.replace(before, after) }
-  const [figure] = await drawFigures({ root, lab, addresses: [address], sizes: [[800, 460]], code })
+  const { lab: description } = await supervisor.describe(files)
+  const options = { addresses: [address], sizes: [[800, 460]], code } as const
+  const [figure] = await drawLabFigures(supervisor, files, description!, options)
   const texts = listTexts(figure!.drawings[0]!).join(' | ')
   expect(texts).toMatch(shows)
   expect(texts).not.toMatch(omits)

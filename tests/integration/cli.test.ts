@@ -9,6 +9,7 @@ import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
+import { isThoroughTestRun } from '../support/test-scope.ts'
 
 const folder = createSuiteFolder('orrery-cli-')
 
@@ -77,7 +78,7 @@ describe('run', () => {
   test('prints the same JSON object for the same run, except for its duration', {
     tags: 'slow',
   }, async () => {
-    const args = ['run', 'transactional-outbox', '--seed', '7', '--json']
+    const args = ['run', 'circuit-breaker', '--seed', '7', '--json']
     const [first, second] = await Promise.all([runOrreryCli(...args), runOrreryCli(...args)])
     expect([first.code, second.code, first.error]).toEqual([0, 0, ''])
     const { wallMs, ...result } = JSON.parse(first.out)
@@ -88,7 +89,7 @@ describe('run', () => {
       ]),
     )
     expect(result).toMatchObject({
-      lab: 'transactional-outbox',
+      lab: 'circuit-breaker',
       variant: 'pattern',
       seed: 7,
       host: 'simulation',
@@ -301,7 +302,7 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
 
 describe('sweep', () => {
   // `npm run test:deep` sweeps all crash points of this lab.
-  const sample = ['--crashes', 'calls', '--max', '40']
+  const sample = ['--crashes', 'calls', '--max', isThoroughTestRun ? '40' : '12']
 
   test('finds both dual-write failures with --crash-points, and none in the pattern', {
     tags: 'slow',

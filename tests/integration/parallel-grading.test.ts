@@ -9,6 +9,7 @@ import { createLabProcessForker, systemClock } from '../../workers/fork-lab-proc
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { sampleEvery } from '../support/test-scope.ts'
 
 const fork = createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold')
 /** This supervisor keeps no process, so nothing is remembered between its jobs. */
@@ -124,7 +125,7 @@ test('forgets the results of the reference solution when the lab changes', async
   expect(verdict.failed?.because).toBe('The result was 2.')
 })
 
-test.each(['load-balancer', 'caching'])(
+test.each(sampleEvery(2, ['load-balancer', 'caching']))(
   'gives the same verdicts in %s',
   { tags: 'slow', timeout: 300_000 },
   async (id) => {

@@ -39,8 +39,7 @@ test('prints a notice on stderr in replay and compare only for a file with code'
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
   const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
-  const run = await saveRun('edited.orrery', 'retry', '--variant', 'pattern')
-  writeFileSync(edited, JSON.stringify({ ...run, code }))
+  writeFileSync(edited, JSON.stringify({ ...file, code }))
   const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
 
   const silent = await runOrreryCli('replay', plain, '--json')
@@ -57,7 +56,7 @@ test('prints a notice on stderr in replay and compare only for a file with code'
 })
 
 test('shows both sides of a divergence', async () => {
-  const file = await saveRun('seed.orrery', ...outbox)
+  const file = await saveRun('seed.orrery', 'retry')
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
   const { code, out } = await runOrreryCli('replay', at('other.orrery'))
   expect(code).toBe(1)
@@ -101,7 +100,7 @@ test('reports an error for an invalid replay file', async () => {
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
     expect(error).toMatch(message)
   }
-  const file = await saveRun('small.orrery', ...outbox)
+  const file = await saveRun('small.orrery', 'retry')
   const written = (name: string, change: object) => {
     writeFileSync(at(name), JSON.stringify({ ...file, ...change }))
     return [at(name)]

@@ -9,6 +9,7 @@ import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/s
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { readReleasedLab } from '../support/released-lab.ts'
+import { isThoroughTestRun } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
@@ -31,6 +32,8 @@ async function finishRun(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpe
     })
   return { done, runQuery }
 }
+
+const randomEventCount = isThoroughTestRun ? 30 : 6
 
 /** Generates a fixed sequence of pseudorandom numbers. */
 function* generateRandom(max: number): Generator<number> {
@@ -74,7 +77,8 @@ describe('querying a database at an event', () => {
     expect(done.result.events).toBeGreaterThan(300)
     expect(done.changes.length).toBeGreaterThan(10)
     const events = generateRandom(done.result.events)
-    for (let i = 0; i < 30; i++) await compare(done, runQuery, events.next().value as number)
+    for (let i = 0; i < randomEventCount; i++)
+      await compare(done, runQuery, events.next().value as number)
     await compare(done, runQuery, 0)
     await compare(done, runQuery, done.result.events)
     // Check for off-by-one errors around a commit.
@@ -97,7 +101,8 @@ describe('querying a database at an event', () => {
     )
     expect(done.result.events).toBeGreaterThan(10_000)
     const events = generateRandom(done.result.events)
-    for (let i = 0; i < 12; i++) await compare(done, runQuery, events.next().value as number)
+    for (let i = 0; i < randomEventCount; i++)
+      await compare(done, runQuery, events.next().value as number)
   })
 
   test('hides changes that are uncommitted or that a crash rolled back', async () => {

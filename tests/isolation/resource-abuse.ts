@@ -8,7 +8,8 @@ import {
   uncaughtProblemCode,
 } from './isolation-lab.ts'
 
-export const resourceAbuseCases: readonly FaultyServiceCase[] = [
+/** These cases reach the same limits with different kinds of allocation. */
+export const allocationCases: readonly FaultyServiceCase[] = [
   {
     name: 'an object that gains keys indefinitely',
     code: createServiceWithHandler(`  const o: Record<string, number> = {}
@@ -39,6 +40,9 @@ export const resourceAbuseCases: readonly FaultyServiceCase[] = [
     problem: 'memory|hang',
     expectedMessage: /target/,
   },
+]
+
+export const resourceAbuseCases: readonly FaultyServiceCase[] = [
   {
     name: 'a string that doubles indefinitely',
     code: createServiceWithHandler("  let text = 'x'\n  for (;;) text += text"),

@@ -4,8 +4,8 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { isThoroughTestRun, sampleEvery } from '../support/test-scope.ts'
 import { runWithTrace } from '../support/traced-run.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import {
@@ -13,13 +13,13 @@ import {
   createServiceWithHandler,
   isolationTestLab,
 } from './isolation-lab.ts'
-import { resourceAbuseCases } from './resource-abuse.ts'
+import { allocationCases, resourceAbuseCases } from './resource-abuse.ts'
 
-let supervisor: Supervisor
+// A spare process would start three databases after each case that ends a process.
+const supervisor = createRealSupervisor(isThoroughTestRun ? 1 : 0)
 let baselineFingerprint = ''
 
 beforeAll(async () => {
-  supervisor = createRealSupervisor(1)
   const { result } = await supervisor.run(createIsolationRunSpec()).done
   expect(result.error).toBeNull()
   expect(result.checks).toEqual([
@@ -44,7 +44,7 @@ async function expectNextRunUnaffected(): Promise<void> {
   expect(result.fingerprint).toBe(baselineFingerprint)
 }
 
-test.each([...faultyServiceCases, ...resourceAbuseCases])(
+test.each([...faultyServiceCases, ...sampleEvery(4, allocationCases), ...resourceAbuseCases])(
   'reports faulty code and recovers: $name',
   { timeout: 120_000 },
   async (attack) => {

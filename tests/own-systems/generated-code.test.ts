@@ -11,6 +11,7 @@ import { changeBoard } from '../challenges/board-changes.ts'
 import { sampleBoards } from '../challenges/random-boards.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
+import { sampleEvery } from '../support/test-scope.ts'
 import { createBoardTester, library } from './board-tester.ts'
 import { awkwardNames, createRandomModel } from './random-models.ts'
 
@@ -55,7 +56,9 @@ test('the code is strictly typed and has no punctuation of a name', { timeout: 1
   })
 })
 
-test.each([...Array(20).keys()])('model %i breaks no promise without a fault', async (seed) => {
+const seeds = sampleEvery(3, [...Array(20).keys()])
+
+test.each(seeds)('model %i breaks no promise without a fault', async (seed) => {
   // With one instance, a push needs no pub/sub.
   const board = changeBoard(createPlainBoard(seed), { 'system.services.api.replicas': 1 })
   const { promises, error, warnings } = await testBoard(board, ['normal'])
