@@ -1,7 +1,6 @@
 /** Checks the code of reference boards and random boards with the compiler, Biome, and a run. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
@@ -15,16 +14,17 @@ import {
 } from '../../app/design/whiteboard/kit-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
+import { isThoroughTestRun, sampleEvery } from '../support/test-scope.ts'
 import { changeBoard } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 import { sampleBoards } from './random-boards.ts'
 
 const challenges = readChallenges(path.join(root, 'patterns'))
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-boards-'))
+const folder = createSuiteFolder('orrery-boards-')
 const { host, close } = createCaseJudge(root)
 afterAll(() => {
   close()
-  rmSync(folder, { recursive: true })
 })
 
 const generate = (challenge: Challenge, boards: readonly Board[]) =>
@@ -46,7 +46,8 @@ function expectSuccess(tool: string, ...args: string[]): void {
 test('generated code is strictly typed and formatted, and has no unused declarations', () => {
   for (const challenge of challenges) {
     const references = [1, 2, 3, 4].map((stage) => getReferenceBoard(challenge, stage))
-    const boards = [getStartingBoard(challenge), ...references, ...sampleBoards(challenge, 20)]
+    const random = sampleBoards(challenge, isThoroughTestRun ? 20 : 8)
+    const boards = [getStartingBoard(challenge), ...references, ...random]
     const hash = { 'blocks/hash.ts': getBuildingBlocks(challenge)['blocks/hash.ts']! }
     for (const [index, files] of generate(challenge, boards).entries()) {
       for (const [file, text] of Object.entries({ ...files, ...hash }))
@@ -79,7 +80,7 @@ test.each(challenges)('random boards of $id start and run without a warning', as
   const shortened = { ...spec, trials: { ...spec.trials, basic } }
   const source = { [`${challenge.id}/challenge.ts`]: `export default ${JSON.stringify(shortened)}` }
   const library = { ...challenge.library, ...source }
-  for (const files of generate(challenge, sampleBoards(challenge, 4))) {
+  for (const files of sampleEvery(2, generate(challenge, sampleBoards(challenge, 4)))) {
     const design = prepareDesign({ ...challenge, spec: shortened, library }, files)
     const { result } = await host.run(createDesignRunSpec(design, 'basic', 1), () => {})
     expect(result.error).toBeNull()

@@ -1,32 +1,23 @@
 /** Tests the arguments, output, and exit codes of the command line. */
 import { once } from 'node:events'
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
+import { isThoroughTestRun } from '../support/test-scope.ts'
 
-// Each test starts a process that starts another one, which can be slow on a busy machine.
-vi.setConfig({ testTimeout: 180_000 })
-
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-cli-'))
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = createSuiteFolder('orrery-cli-')
 
 /** Creates a folder of files for `--code`. */
 function folderWith(name: string, files: Readonly<Record<string, string>>): string {
   const directory = path.join(folder, name)
   mkdirSync(directory, { recursive: true })
-  for (const [file, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(directory, file)), { recursive: true })
-    writeFileSync(path.join(directory, file), text)
-  }
+  writeFiles(directory, files)
   return directory
 }
 const shipped = (file: string) => readFileSync(path.join(repositoryRoot, 'patterns', file), 'utf8')
@@ -87,7 +78,7 @@ describe('run', () => {
   test('prints the same JSON object for the same run, except for its duration', {
     tags: 'slow',
   }, async () => {
-    const args = ['run', 'transactional-outbox', '--seed', '7', '--json']
+    const args = ['run', 'circuit-breaker', '--seed', '7', '--json']
     const [first, second] = await Promise.all([runOrreryCli(...args), runOrreryCli(...args)])
     expect([first.code, second.code, first.error]).toEqual([0, 0, ''])
     const { wallMs, ...result } = JSON.parse(first.out)
@@ -98,7 +89,7 @@ describe('run', () => {
       ]),
     )
     expect(result).toMatchObject({
-      lab: 'transactional-outbox',
+      lab: 'circuit-breaker',
       variant: 'pattern',
       seed: 7,
       host: 'simulation',
@@ -311,7 +302,7 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
 
 describe('sweep', () => {
   // `npm run test:deep` sweeps all crash points of this lab.
-  const sample = ['--crashes', 'calls', '--max', '40']
+  const sample = ['--crashes', 'calls', '--max', isThoroughTestRun ? '40' : '12']
 
   test('finds both dual-write failures with --crash-points, and none in the pattern', {
     tags: 'slow',

@@ -1,13 +1,12 @@
 /** Tests saving and replaying runs on the command line. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-replay-'))
+const folder = createSuiteFolder('orrery-replay-')
 const at = (name: string) => path.join(folder, name)
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'
 const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'crash-between']
@@ -40,8 +39,7 @@ test('prints a notice on stderr in replay and compare only for a file with code'
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
   const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
-  const run = await saveRun('edited.orrery', 'retry', '--variant', 'pattern')
-  writeFileSync(edited, JSON.stringify({ ...run, code }))
+  writeFileSync(edited, JSON.stringify({ ...file, code }))
   const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
 
   const silent = await runOrreryCli('replay', plain, '--json')
@@ -58,7 +56,7 @@ test('prints a notice on stderr in replay and compare only for a file with code'
 })
 
 test('shows both sides of a divergence', async () => {
-  const file = await saveRun('seed.orrery', ...outbox)
+  const file = await saveRun('seed.orrery', 'retry')
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
   const { code, out } = await runOrreryCli('replay', at('other.orrery'))
   expect(code).toBe(1)
@@ -102,7 +100,7 @@ test('reports an error for an invalid replay file', async () => {
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
     expect(error).toMatch(message)
   }
-  const file = await saveRun('small.orrery', ...outbox)
+  const file = await saveRun('small.orrery', 'retry')
   const written = (name: string, change: object) => {
     writeFileSync(at(name), JSON.stringify({ ...file, ...change }))
     return [at(name)]

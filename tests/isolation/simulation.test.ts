@@ -4,21 +4,22 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { isThoroughTestRun, sampleEvery } from '../support/test-scope.ts'
+import { runWithTrace } from '../support/traced-run.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import {
   createIsolationRunSpec,
   createServiceWithHandler,
   isolationTestLab,
 } from './isolation-lab.ts'
-import { resourceAbuseCases } from './resource-abuse.ts'
+import { allocationCases, resourceAbuseCases } from './resource-abuse.ts'
 
-let supervisor: Supervisor
+// A spare process would start three databases after each case that ends a process.
+const supervisor = createRealSupervisor(isThoroughTestRun ? 1 : 0)
 let baselineFingerprint = ''
 
 beforeAll(async () => {
-  supervisor = createRealSupervisor(1)
   const { result } = await supervisor.run(createIsolationRunSpec()).done
   expect(result.error).toBeNull()
   expect(result.checks).toEqual([
@@ -43,7 +44,7 @@ async function expectNextRunUnaffected(): Promise<void> {
   expect(result.fingerprint).toBe(baselineFingerprint)
 }
 
-test.each([...faultyServiceCases, ...resourceAbuseCases])(
+test.each([...faultyServiceCases, ...sampleEvery(4, allocationCases), ...resourceAbuseCases])(
   'reports faulty code and recovers: $name',
   { timeout: 120_000 },
   async (attack) => {
@@ -78,12 +79,12 @@ test('delivers a message that is too large for the trace and marks its payload a
   timeout: 120_000,
 }, async () => {
   const code = createServiceWithHandler("  await publish('topic', { text: 'x'.repeat(100 << 20) })")
-  const trace = new TraceReader()
   const limits = { memoryMb: 1_024, stillMs: 10_000 }
-  const work = supervisor.run({ ...createIsolationRunSpec(code), limits }, (report) => {
-    if (report.type === 'trace') trace.append(report)
+  const { result, trace } = await runWithTrace(supervisor, {
+    ...createIsolationRunSpec(code),
+    limits,
   })
-  expect((await work.done).result.error).toBeNull()
+  expect(result.error).toBeNull()
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const sent = rows.filter((row) => trace.kindName(row) === 'publish')
   expect(sent.map((row) => trace.payload(row))).toEqual(

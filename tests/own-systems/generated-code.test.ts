@@ -1,7 +1,6 @@
 /** Any finished model, with any names and any parts, yields code that compiles and starts. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { compileModel } from '../../app/design/model/compile-model.ts'
@@ -11,14 +10,15 @@ import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board
 import { changeBoard } from '../challenges/board-changes.ts'
 import { sampleBoards } from '../challenges/random-boards.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
+import { sampleEvery } from '../support/test-scope.ts'
 import { createBoardTester, library } from './board-tester.ts'
 import { awkwardNames, createRandomModel } from './random-models.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'orrery-models-'))
+const folder = createSuiteFolder('orrery-models-')
 const { testBoard, close } = createBoardTester()
 afterAll(() => {
   close()
-  rmSync(folder, { recursive: true })
 })
 
 const createPlainBoard = (seed: number) =>
@@ -56,7 +56,9 @@ test('the code is strictly typed and has no punctuation of a name', { timeout: 1
   })
 })
 
-test.each([...Array(20).keys()])('model %i breaks no promise without a fault', async (seed) => {
+const seeds = sampleEvery(3, [...Array(20).keys()])
+
+test.each(seeds)('model %i breaks no promise without a fault', async (seed) => {
   // With one instance, a push needs no pub/sub.
   const board = changeBoard(createPlainBoard(seed), { 'system.services.api.replicas': 1 })
   const { promises, error, warnings } = await testBoard(board, ['normal'])
