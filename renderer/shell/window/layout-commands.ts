@@ -66,11 +66,11 @@ function toggleAllPanes(): void {
 export function useLayoutCommands(): void {
   const contents = useStore(labStore, (state) => state.contents)
   const layout = useStore(labLayoutStore, (state) => state.layout)
-  const handlers: CommandHandlers = contents === null ? {} : { 'toggle-lesson': toggleAllPanes }
+  const handlers: CommandHandlers = {}
   for (const id of listLabLayouts(contents, layout)) handlers[`layout-${id}`] = () => showLayout(id)
   useCommandHandlers(handlers)
 
-  const fallbacks: CommandHandlers = {}
+  const fallbacks: CommandHandlers = contents === null ? {} : { 'toggle-lesson': toggleAllPanes }
   if (contents !== null && layout !== 'explore') {
     for (const id of exploreCommands)
       fallbacks[id] = () => runCommandAfter(id, () => showLayout('explore'))
