@@ -106,8 +106,8 @@ export const findWrongCharges = checkOrders(
   { showsCharges: true },
 )
 
-/** The coupon BRIGHT is the only one. Its table is not read, because an answer can change it. */
-const couponPercentOff = 25
+/** The table of coupons is not read, because an answer can change it. */
+const percentOff: Record<string, number> = { AGAIN: 10, BRIGHT: 25 }
 
 export function findWrongPrices(run: Run): Witness[] {
   return run.calls('provider').flatMap(({ http, request, event }) => {
@@ -115,7 +115,7 @@ export function findWrongPrices(run: Run): Witness[] {
     if (!purchase || !http) return []
     const { productId, quantity, coupon } = purchase.payload
     const product = run.table('catalog', 'products').find((row) => row.product_id === productId)!
-    const expected = (quantity * product.cents * (100 - (coupon ? couponPercentOff : 0))) / 100
+    const expected = (quantity * product.cents * (100 - (percentOff[coupon] ?? 0))) / 100
     const { orderId: subject, cents } = http.request.json
     if (cents === expected) return []
     const because = `the charge for ${subject} is ${formatCents(cents)}; expected ${formatCents(expected)}`

@@ -95,7 +95,10 @@ export default [
     title: 'Incident: a lamp for $10',
     task: 'A lamp costs $40, and the coupon BRIGHT takes 25% off. Since the last release, customers who use it have paid $10 instead of $30. No service reports an error. Choose **Check my solution**, and open **Trace** at the charge. Click a value and ask where it came from, until you reach the mistake. Then repair it.',
     checklist: [
-      { id: 'with-coupon', text: 'A customer with a coupon pays the discounted price.' },
+      {
+        id: 'with-coupon',
+        text: 'The coupon BRIGHT takes 25% off, and the coupon AGAIN takes 10% off.',
+      },
       { id: 'without-coupon', text: 'An order without a coupon costs the full price.' },
       {
         text: 'The cart, the order, the charge, and the invoice have the same total.',
@@ -103,7 +106,8 @@ export default [
       },
     ],
     hint: 'Most services only copy the amount. At the line that computes it, compare each operand with the task, and follow the one that is wrong.',
-    success: 'The limit now lowers a large discount instead of raising a small one.',
+    success:
+      'Each coupon now gives its own discount. `Math.max` had raised all of them to the limit of 75%.',
     question: 'Why did no service notice the wrong price, and what would have revealed it?',
     answer:
       'Each service received a valid number and passed it on, so the cart, the order, the charge, and the invoice all agreed. Only a comparison with an independent source reveals such a fault, such as a test with a known price or an alert on the average discount.',

@@ -85,7 +85,7 @@ export default lab({
         buy(200, 'c-1', 'chair'),
         buy(1_200, 'c-2', 'mug', { ...expiredCard, quantity: chance.integer(2, 4) }),
         listOrders(1_650, 'c-2'),
-        buy(1_700, 'c-1', 'lamp', coupon),
+        buy(1_700, 'c-1', 'lamp', { coupon: 'AGAIN' }),
       ],
       faults: [drop('provider', 'payment', 1)],
       variant: 'without-compensation',
