@@ -134,11 +134,12 @@ export function createNotebookHandlers(
       const wanted = section ?? (position?.kind === 'position' ? position.section : undefined)
       const found = pages.find(({ sections }) => sections.some(({ id }) => id === wanted))
       const page = found ?? pages[0]!
+      const first = page.sections.find(({ markdown }) => markdown.trim()) ?? page.sections[0]!
       return {
         name,
         pages: pages.map(({ path, part, sections }) => ({ path, part, section: sections[0]!.id })),
         page: pages.indexOf(page),
-        section: found ? wanted! : page.sections[0]!.id,
+        section: found ? wanted! : first.id,
         sections: pair(notebook, page),
         isCopy: originals.get(page.path)?.text === undefined,
         warnings: [...originals].flatMap(([file, { text, warning = [] }]) =>

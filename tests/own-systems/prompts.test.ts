@@ -254,6 +254,7 @@ test('a broken limit shows the call of the refused request', { timeout }, async 
   const calls = rows.filter(({ label }) => label === 'send' || label === 'countCalls')
   const call = expect.stringContaining(`'${/req-\d+/.exec(reason!)![0]}'`)
   expect(calls.map(({ detail }) => detail)).toEqual([call, call])
+  expect(hint).toContain('a transaction on the first step')
   expect(hint).toContain('before any step that cannot be undone')
 })
 

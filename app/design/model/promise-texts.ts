@@ -5,7 +5,7 @@ const outboxAdvice =
   'Put a transaction on the first step that changes a table, and an outbox on the step that leaves its database. A queue alone is a second write, which a crash can skip.'
 
 const limitAdvice =
-  'Check the limit in the write itself, with a condition or a unique index, and let the response wait for that write. A separate read is not enough, even in a transaction at the default isolation level.'
+  'Check the limit in the write itself, and let the response wait for it. For a limit of one, use a condition or a unique index. For a higher limit, keep a counter for each key in a table, and increment it on the condition that it is below the limit. A separate read is not enough, even in a transaction at the default isolation level.'
 const codeAdvice =
   'Random codes and hashes collide, and simultaneous requests find the same next number. Add a unique index, so that the insert tries another value. For a number, the index also needs its key.'
 const agreementAdvice = `Both tables must change together, once, and by the same values. Check where each value comes from. ${outboxAdvice} A retry must not count again, so add a row with a unique request_id first.`
@@ -70,7 +70,7 @@ export const promiseTexts = {
   },
   countedOnce: {
     name: 'No request counts twice in {target}.',
-    hint: 'A counter cannot recognize a retry. First add a row to a table with a unique index on request_id, because later steps run only for a new row. A consumer must also skip duplicates. If an approximate count is enough, turn this promise off.',
+    hint: 'A counter cannot recognize a retry. First add a row with a unique ID or request_id, because later steps run only for a new row. A transaction on that first step covers both changes. A consumer must also skip duplicates. If an approximate count is enough, turn this promise off.',
     lab: 'idempotency',
   },
   calledOnce: {
@@ -162,7 +162,7 @@ const limitHints: readonly (readonly [RegExp, string])[] = [
   [/generate the same value/, codeAdvice],
   [
     /took effect/,
-    'Put the step that can refuse the request before any step that cannot be undone, such as a call to a provider. A transaction rolls back only the changes in its own database.',
+    'Put a transaction on the first step that changes a table. It also covers the later steps in that database, so a refusal undoes them all. The step that can refuse must come before any step that cannot be undone, such as a call to a provider.',
   ],
   [
     /A claim never expires/,
@@ -182,7 +182,7 @@ const limitHints: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /but the rule allows|requests were refused/,
-    'The design refuses too many requests. Check the comparison and the value of each condition, and the columns of each unique index.',
+    'The design refuses too many requests. Check the comparison and the value of each condition, and the columns of each unique index, which allows only one row for each value.',
   ],
 ]
 

@@ -4,7 +4,7 @@ import { isModuleFile } from '../../../app/model/lab/lab-files.ts'
 import { t } from '../i18n/translate.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, isLabOpen, labNoticeTopic, labStore } from './lab.ts'
-import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
+import { closeNotice, getRpcClient, noticeStore, showNotice } from './rpc-client-and-notices.ts'
 import {
   codeDrafts,
   discardDrafts,
@@ -59,6 +59,13 @@ export async function resetUserEdits(file?: string): Promise<void> {
     file === undefined ? describeReset(deleted.length) : describeFileReset(file, deleted.length > 0)
   const action = { label: t('store.undo'), run: undoUserEditsReset }
   showNotice(message, { topic: labNoticeTopic, action, detail: t('backups.kept') })
+  const notice = noticeStore.get().notices.at(-1)!
+  // After the next edit, Undo would do nothing.
+  const unsubscribe = labStore.subscribe(() => {
+    if (labStore.get().removed !== null) return
+    unsubscribe()
+    closeNotice(notice)
+  })
 }
 
 function describeFileReset(file: string, isDeleted: boolean): string {

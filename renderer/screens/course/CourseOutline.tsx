@@ -24,7 +24,8 @@ export function useCourseOutline(
       const own = readSections.includes(id) ? 'read' : 'new'
       return {
         key: id,
-        label: title,
+        // The mark of a practiced subject does not show which of its notes remain.
+        label: level !== 'read' && own === 'new' ? t('levels.unreadNote', { title }) : title,
         lead: <LevelMark level={level === 'read' ? own : level} isLabeled />,
         target: () => onSelect(index),
         isCurrent: index === current,

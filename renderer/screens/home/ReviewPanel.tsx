@@ -22,6 +22,8 @@ export function ReviewPanel() {
     }))
     .filter(({ count }) => count > 0)
     .sort((a, b) => b.count - a.count)
+  const others = rows.length > maxRows ? rows.slice(maxRows - 1) : []
+  const otherCards = others.reduce((sum, { count }) => sum + count, 0)
   return (
     <section className="front-review" aria-label={t('pages.review')}>
       <small>{t('pages.review')}</small>
@@ -29,7 +31,7 @@ export function ReviewPanel() {
         {due.length > 0 ? t('study.cardsAreDue', { count: due.length }) : t('review.revisit')}
       </h2>
       <ul>
-        {rows.slice(0, maxRows).map(({ subject, count }) => (
+        {rows.slice(0, rows.length - others.length).map(({ subject, count }) => (
           <li key={subject.id} className="row">
             <ProgressMark subject={subject} isLabeled />
             <span className="grow cut" lang="en">
@@ -38,6 +40,12 @@ export function ReviewPanel() {
             <small>{t('course.cards', { count })}</small>
           </li>
         ))}
+        {others.length > 0 && (
+          <li className="row">
+            <span className="grow cut">{t('study.otherSubjects', { count: others.length })}</span>
+            <small>{t('course.cards', { count: otherCards })}</small>
+          </li>
+        )}
         {missed.slice(0, Math.max(0, maxRows - rows.length)).map((subject) => (
           <li key={formatRevisitUrlHash(subject.id)}>
             <a className="row" href={formatRevisitUrlHash(subject.id)}>

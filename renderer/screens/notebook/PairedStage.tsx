@@ -2,12 +2,14 @@ import { type ReactNode, useEffect, useState } from 'react'
 import type { CourseNote } from '../../../app/content/course/parse-chapter.ts'
 import type { NotebookPage } from '../../../app/contract/notebooks.ts'
 import { findClosingLink } from '../../../app/progress/study/lesson-highlights.ts'
+import { IconButton } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
 import { Select } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { formatLabUrlHash } from '../../base/store/url-state.ts'
 import { useStore } from '../../create-store.ts'
 import { loadChapterLessons } from '../course/chapter-lessons.ts'
 import { NoteStage } from '../course/NoteStage.tsx'
@@ -86,6 +88,13 @@ export function PairedStage(props: {
           onChoose(value === noLab ? null : value === automatic ? undefined : value)
         }
       />
+      {lab && (
+        <IconButton
+          icon="book"
+          label={t('notebook.openLab')}
+          onClick={() => location.assign(formatLabUrlHash({ lab, layout: 'read' }))}
+        />
+      )}
     </div>
   )
   return (

@@ -38,7 +38,6 @@ export function useGlobalCommands(layout: WindowLayout): void {
     keys: open('keys'),
     about: open('about'),
     'simulation-page': open('simulation-page'),
-    search: open('search'),
     catalogue: open('labs'),
     cards: () => void startReviewRound(),
     'review-page': () => showPage(formatPageUrlHash('review')),
@@ -62,6 +61,7 @@ export function useGlobalCommands(layout: WindowLayout): void {
     'reset-layout': resetLayout,
   })
   useFallbackCommandHandlers({
+    search: open('search'),
     run: startNextRun,
     stop: stopCurrentRun,
     'new-seed': randomizeSeed,
