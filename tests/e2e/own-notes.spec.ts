@@ -3,7 +3,8 @@ import { findAxeViolations } from './axe.ts'
 import { answerFileChooser } from './choose-file.ts'
 import { desktopTest, expect } from './fixtures.ts'
 
-const text = `# Circuit breakers
+const text = `# Resilience
+# Circuit breakers
 Basically a fuse. If payments is dead, stop calling it for a while.
 
 <script>console.error('ran')</script>
@@ -45,4 +46,6 @@ desktopTest('own notes are paired, marked, and reloaded', async ({ orrery }, inf
   await page.getByRole('combobox').fill('zebras')
   await page.getByRole('option', { name: /zebras/ }).click()
   await expect.poll(readMarked).toContain('payments is down')
+  await button('Open the lesson and its exercises').click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Circuit breaker')
 })

@@ -6,7 +6,7 @@ import { canEditCurrentFile, editFile } from './edit-code.ts'
 import { labStore } from './lab.ts'
 import { openLab } from './open-lab.ts'
 import { resetUserEdits, undoUserEditsReset } from './reset-edits.ts'
-import { setRpcClient } from './rpc-client-and-notices.ts'
+import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
 import { createRunRequest, runSettingsStore } from './run-settings.ts'
 import { flushPendingCodeEdits } from './save-code.ts'
 import { removeSuggestedCode, showSuggestedCode } from './temporary-variants.ts'
@@ -141,6 +141,17 @@ test('resets one file and can undo the reset', async () => {
   await vi.advanceTimersByTimeAsync(0)
   expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'x' } })
   expect(disk.get('order.ts')).toBe('x')
+})
+
+test('offers to undo a reset only until the next edit', async () => {
+  const countOffers = () => noticeStore.get().notices.filter(({ action }) => action).length
+  editFile('order.ts', 'x')
+  await flushPendingCodeEdits()
+  await resetUserEdits('order.ts')
+  expect(countOffers()).toBe(1)
+  editFile('order.ts', 'y')
+  await flushPendingCodeEdits()
+  expect(countOffers()).toBe(0)
 })
 
 test('edits, saves, and runs lab.ts of a custom lab like a service file', async () => {
