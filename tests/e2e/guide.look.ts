@@ -61,6 +61,7 @@ test('the three layouts and the shop', async ({ orrery }) => {
 
   await panes.showLayout('Solve')
   await page.getByRole('button', { name: /^Check my solution/ }).click()
+  await page.getByRole('button', { name: 'Show the values of the failed run' }).click()
   await expect(page.locator('.step-variable').first()).toBeVisible()
   // Monaco colors the code when the window is idle.
   await page
