@@ -106,8 +106,8 @@ export const findWrongCharges = checkOrders(
   { showsCharges: true },
 )
 
-/** The table of coupons is not read, because an answer can change it. */
-const percentOff: Record<string, number> = { AGAIN: 10, BRIGHT: 25 }
+/** These include the incident's limit. The table is not read, because an answer can change it. */
+const percentOff: Record<string, number> = { AGAIN: 75, BRIGHT: 25 }
 
 export function findWrongPrices(run: Run): Witness[] {
   return run.calls('provider').flatMap(({ http, request, event }) => {

@@ -97,7 +97,7 @@ export default [
     checklist: [
       {
         id: 'with-coupon',
-        text: 'The coupon BRIGHT takes 25% off, and the coupon AGAIN takes 10% off.',
+        text: 'Each coupon gives its stored discount, but never more than 75%.',
       },
       { id: 'without-coupon', text: 'An order without a coupon costs the full price.' },
       {
@@ -106,8 +106,7 @@ export default [
       },
     ],
     hint: 'Most services only copy the amount. At the line that computes it, compare each operand with the task, and follow the one that is wrong.',
-    success:
-      'Each coupon now gives its own discount. `Math.max` had raised all of them to the limit of 75%.',
+    success: 'The limit now lowers a large discount instead of raising a small one.',
     question: 'Why did no service notice the wrong price, and what would have revealed it?',
     answer:
       'Each service received a valid number and passed it on, so the cart, the order, the charge, and the invoice all agreed. Only a comparison with an independent source reveals such a fault, such as a test with a known price or an alert on the average discount.',

@@ -11,7 +11,7 @@ await db.migrate(`
     expires_at timestamptz not null
   );
   insert into coupons (code, product_id, percent_off, expires_at) values
-    ('AGAIN', 'lamp', 10, now() + interval '30 days'),
+    ('AGAIN', 'lamp', 80, now() + interval '30 days'),
     ('BRIGHT', 'lamp', 25, now() + interval '30 days');
 `)
 
