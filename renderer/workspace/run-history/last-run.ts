@@ -182,5 +182,9 @@ async function withCodeFromHistory(
   if (entry === undefined) return null
   const { variant, code } = (await client.readReplay({ at: entry.at })).replay
   const { files } = await client.reviewCode({ lab, ...getRevisionParam(lab), variant, code })
-  return files.length > 0 ? null : { ...request, base: variant, code }
+  if (files.length > 0) return null
+  // A file that the request omits would get its saved edits, which are newer than the run.
+  const shipped = Object.entries(labStore.get().contents?.variants[variant] ?? {})
+  const originals = shipped.filter(([file]) => request.code?.[file] !== undefined)
+  return { ...request, base: variant, code: { ...Object.fromEntries(originals), ...code } }
 }
