@@ -18,6 +18,7 @@ const mistakes = [
   ['if (load() === null) return', 'promise instead of the result'],
   ['counts.set(1, load())', 'promise instead of the result'],
   ['return Response.json(load())', 'promise instead of the result'],
+  ['ids.push(load())', 'Promise.all'],
   ['every(100, load())', 'Put `() =>` before'],
   ['ids.forEach(async () => { await load() })', '`forEach` does not wait'],
   ['counts.forEach(load)', '`forEach` does not wait'],

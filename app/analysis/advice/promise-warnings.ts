@@ -35,7 +35,12 @@ export const findMissingAwait: WarningRule = (file, call) => {
     if (file.is(parent, 'PropertyAccessExpression', 'ElementAccessExpression'))
       return `${name} returns a promise, which does not have the fields of its result. Await it in parentheses first, as in \`(await f()).field\`.`
     const subject = variable === undefined ? 'this value' : `\`${variable.text}\``
-    return `${name} is not awaited, so ${subject} is a promise instead of the result. Add \`await\` before the call.`
+    const isCollected =
+      file.is(parent, 'CallExpression') && file.getMethodCall(parent)?.method === 'push'
+    const advice = isCollected
+      ? 'To run the calls in parallel, collect them in an array of promises, and `await Promise.all(promises)`. Otherwise, add `await` before the call.'
+      : 'Add `await` before the call.'
+    return `${name} is not awaited, so ${subject} is a promise instead of the result. ${advice}`
   }
   if (variable === undefined || references.length > 0 || handlesRejection(file, call))
     return undefined

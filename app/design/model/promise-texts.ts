@@ -5,7 +5,7 @@ const outboxAdvice =
   'Put a transaction on the first step that changes a table, and an outbox on the step that leaves its database. A queue alone is a second write, which a crash can skip.'
 
 const limitAdvice =
-  'Check the limit in the write itself, and let the response wait for it. For a limit of one, use a condition or a unique index. For a higher limit, keep a counter for each key in a table, and increment it on the condition that it is below the limit. A separate read is not enough, even in a transaction at the default isolation level.'
+  'Check the limit in the write itself, and let the response wait for it. For a limit of one, use a condition or a unique index. For a higher limit, keep a counter for each key in a table, and increment it on the condition that it is below the limit. The counter’s key must take its value from the column that the rule names. A separate read is not enough, even in a transaction at the default isolation level.'
 const codeAdvice =
   'Random codes and hashes collide, and simultaneous requests find the same next number. Add a unique index, so that the insert tries another value. For a number, the index also needs its key.'
 const agreementAdvice = `Both tables must change together, once, and by the same values. Check where each value comes from. ${outboxAdvice} A retry must not count again, so add a row with a unique request_id first.`

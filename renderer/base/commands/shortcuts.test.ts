@@ -22,7 +22,7 @@ test('has no duplicate chords, command IDs, or labels', () => {
 })
 
 test('has no duplicate chords on macOS', async () => {
-  vi.doMock('../../platform.ts', () => ({ isMacOS: true }))
+  vi.doMock('../../platform.ts', () => ({ isMacOS: true, isDesktopApp: true }))
   onTestFinished(() => vi.doUnmock('../../platform.ts'))
   vi.resetModules()
   const onMacOS = await import('./command-table.ts')

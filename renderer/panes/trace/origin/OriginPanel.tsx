@@ -64,6 +64,8 @@ function OriginList(props: {
   useEffect(() => {
     if (index > 0)
       list.current?.previousElementSibling?.lastElementChild?.scrollIntoView({ block: 'start' })
+    // The buttons that continue the search must not be hidden below the list.
+    list.current?.nextElementSibling?.scrollIntoView({ block: 'nearest' })
   }, [index])
   const last = entries.at(-1)!
   const groups = foldOrigin(entries)

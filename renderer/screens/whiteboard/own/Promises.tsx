@@ -171,6 +171,8 @@ function BreachLinks(props: {
   const [showsHint, setShowsHint] = useState(false)
   // These need a condition, an index, or another order of steps, which no part provides.
   const showsArrows = promise.rule?.kind !== 'atMost' && promise.kind !== 'distinct'
+  // A unique index can enforce only a limit of one.
+  const showsPlaces = promise.rule?.kind !== 'atMost' || promise.rule.limit === 1
   const stepThrough = () => {
     // The breach is detected by the test's own read, long after the code that caused it ran.
     const { event } =
@@ -195,7 +197,9 @@ function BreachLinks(props: {
           {lab && <a href={`#${lab}`}>{getLabTitle(catalogueStore.get().catalogue, lab)}</a>}
         </small>
       )}
-      <PlaceLinks view={view} step={breach.step} failure={failure} showsArrows={showsArrows} />
+      {showsPlaces && (
+        <PlaceLinks view={view} step={breach.step} failure={failure} showsArrows={showsArrows} />
+      )}
     </>
   )
 }

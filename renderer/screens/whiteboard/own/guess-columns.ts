@@ -6,7 +6,7 @@ const patterns: readonly (readonly [ColumnType, RegExp])[] = [
   ['file', /^(file|blob|image|picture|thumbnail|attachment|media|bytes|datei|bild)$/],
   ['number', /^(count|counter|total|amount|price|balance|stock|quantity|score|points|tokens)$/],
   ['number', /^(likes|views|votes|clicks|hits|size|version|anzahl|größe)$/],
-  ['number', /^(used|remaining|sold|capacity|limit|requests|seq|sequence|spent)$/],
+  ['number', /^(used|taken|booked|remaining|sold|capacity|limit|requests|seq|sequence|spent)$/],
   ['time', /^(at|time|timestamp|until|expires|expiry|deadline|window|minute|bis|fenster)$/],
   ['text', /^(text|body|title|name|content|caption|description|subject|url|status|state)$/],
   ['text', /^(value|payload|data|html|address|location|bio|titel|inhalt)$/],
