@@ -111,7 +111,8 @@ test('injects faults and restores the last run after a restart', async ({ orrery
   await test.step('a restart restores the run, even though the code has changed', async () => {
     await page.keyboard.insertText('throw new Error("edited after the run")\n')
     // The run had no edit in this file.
-    await panes.code.getByRole('tab', { name: /^order\.ts/ }).click()
+    await bar.locator('[data-map-node="service:order"] header').first().click()
+    await expect(editor).toHaveAttribute('data-uri', /order\.ts$/)
     await editor.click()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('throw new Error("first edited after the run")\n')

@@ -47,5 +47,5 @@ desktopTest('own notes are paired, marked, and reloaded', async ({ orrery }, inf
   await page.getByRole('option', { name: /zebras/ }).click()
   await expect.poll(readMarked).toContain('payments is down')
   await button('Open the lesson and its exercises').click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Circuit breaker')
+  await expect(page.getByRole('heading', { level: 1, name: 'Circuit breaker' })).toBeVisible()
 })
