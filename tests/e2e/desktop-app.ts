@@ -6,6 +6,7 @@ import {
   type BrowserContext,
   chromium,
   type ElectronApplication,
+  expect,
   type Page,
 } from '@playwright/test'
 import { DesktopWindow } from './desktop-window.ts'
@@ -143,6 +144,12 @@ export class DesktopTestApp extends OrreryTestApp {
       args: ['--remote-debugging-port=0', ...command.args],
     })
     const endpoint = await process.waitForOutput(/DevTools listening on (\S+)\s/)
+    // Playwright can wait forever if it attaches during the window's first navigation.
+    const listTitles = async () => {
+      const response = await fetch(`http://${new URL(endpoint).host}/json/list`)
+      return ((await response.json()) as { title: string }[]).map(({ title }) => title).join()
+    }
+    await expect.poll(listTitles, { timeout: timeoutMs }).toContain('Orrery')
     const browser = await chromium.connectOverCDP(endpoint, { timeout: timeoutMs })
     return { process, context: browser.contexts()[0]!, main: null }
   }
