@@ -10,7 +10,6 @@ import { SearchIndex } from '../../app/content/search/search-index.ts'
 import { TermIndex } from '../../app/content/search/term-index.ts'
 import { removeQualifier } from '../../app/model/lab/glossary.ts'
 import { readLabLibrary } from '../../workers/read-labs.ts'
-import { sampleEvery } from '../support/test-scope.ts'
 
 const library = readLabLibrary(path.join(import.meta.dirname, '../../patterns'))
 if (!library.ok) throw new Error(library.problems.join('\n'))
@@ -115,15 +114,17 @@ test('a heading or a synonym finds its entry first, in any case and with any sep
     for (const name of listNames(entry))
       owners.set(name, (owners.get(name) ?? new Set()).add(entry.term))
   }
-  for (const [name, entries] of sampleEvery(8, [...owners])) {
+  // Without lessons, the lookup is fast enough to test every name.
+  const index = new TermIndex(glossary, [])
+  for (const [name, entries] of owners) {
     const spellings = [
       name,
       name.toUpperCase().replace(/[ -]/g, (gap) => (gap === ' ' ? '-' : ' ')),
     ]
     if (/[a-z]{3}[dgklmnprt]$/.test(name)) spellings.push(`${name}s`)
     for (const query of spellings) {
-      const first = terms.find(query, context).filter(({ isTermMatch }) => isTermMatch)
-      expect(new Set(first.map(({ title }) => title)), query).toEqual(entries)
+      const first = index.find(query, context).filter(({ isTermMatch }) => isTermMatch)
+      expect.soft(new Set(first.map(({ title }) => title)), query).toEqual(entries)
     }
   }
 })
