@@ -189,6 +189,20 @@ export function getExerciseRunFields(state: WorkspaceState, variant: string): Pa
   return getAnswerRunFields(code, variant === userVariant ? state.edits : {})
 }
 
+/**
+ * Prepares the request of an earlier run for repetition. A file that the request omits would get its
+ * stored edits, which are newer than that run.
+ */
+export function omitLaterEdits(state: WorkspaceState, request: RunRequest): RunRequest {
+  const { variant, base = 'pattern', code = {} } = request
+  if (variant !== userVariant || request.lab !== state.contents?.summary.id) return request
+  const originals = Object.entries(state.contents.variants[base] ?? {}).filter(
+    ([file]) => Object.hasOwn(state.edits, file) && !Object.hasOwn(code, file),
+  )
+  if (originals.length === 0) return request
+  return { ...request, code: { ...Object.fromEntries(originals), ...code } }
+}
+
 /** Returns the workspace whose code a run used, or null for the lab's own code. */
 export function getRunWorkspace(
   contents: LabContents | null,

@@ -3,6 +3,7 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import type { RunDoneReport, RunResult } from '../../../app/model/protocol/run-types.ts'
 import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
+import { labStore } from '../../base/store/lab.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { createBranchRequest } from './branch-run.ts'
 import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
@@ -233,4 +234,13 @@ test("leaves the scenario's faults implicit until one of them changes", () => {
     faults: [...added, more],
     withoutScenarioFaults: true,
   })
+})
+
+test('a branch has the code of its parent, even if another file was edited since', () => {
+  const variants = { pattern: { 'a.ts': 'shipped', 'b.ts': 'shipped', 'c.ts': 'shipped' } }
+  const contents = { summary: { id: 'outbox' }, variants } as never
+  labStore.set({ contents, edits: { 'a.ts': 'later', 'b.ts': 'later' } })
+  const parent = { ...spec(1), variant: 'mine', faults: [], code: { 'a.ts': 'earlier' } }
+  const { code } = createBranchRequest({ spec: parent, faults: [] }, [])
+  expect(code).toEqual({ 'a.ts': 'earlier', 'b.ts': 'shipped' })
 })

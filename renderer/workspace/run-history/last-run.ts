@@ -20,7 +20,7 @@ import {
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import type { LabUrlState } from '../../base/store/url-state.ts'
 import { listLabVariants, userVariant } from '../../base/store/variant-files.ts'
-import { getRunWorkspace, isWorkspaceVariant } from '../../base/store/workspaces.ts'
+import { getRunWorkspace, isWorkspaceVariant, omitLaterEdits } from '../../base/store/workspaces.ts'
 import {
   exitFollowModeForRestoredRun,
   lessonFollowModeStore,
@@ -183,8 +183,5 @@ async function withCodeFromHistory(
   const { variant, code } = (await client.readReplay({ at: entry.at })).replay
   const { files } = await client.reviewCode({ lab, ...getRevisionParam(lab), variant, code })
   if (files.length > 0) return null
-  // A file that the request omits would get its saved edits, which are newer than the run.
-  const shipped = Object.entries(labStore.get().contents?.variants[variant] ?? {})
-  const originals = shipped.filter(([file]) => request.code?.[file] !== undefined)
-  return { ...request, base: variant, code: { ...Object.fromEntries(originals), ...code } }
+  return omitLaterEdits(labStore.get(), { ...request, base: variant, code })
 }

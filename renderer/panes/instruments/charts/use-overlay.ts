@@ -6,11 +6,12 @@ import { type Contrast, listContrasts } from '../../../../app/analysis/charts/ch
 import type { ApiParams, LabContents } from '../../../../app/contract/api.ts'
 import { isRealTimeHost, type RunResult } from '../../../../app/model/protocol/run-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
+import { labStore } from '../../../base/store/lab.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../../../base/store/run-settings.ts'
 import { getRunVariant } from '../../../base/store/suggested-code.ts'
 import { getKnobLabel, getVariantLabel } from '../../../base/store/variant-label.ts'
-import { getRunOrigin } from '../../../base/store/workspaces.ts'
+import { getRunOrigin, omitLaterEdits } from '../../../base/store/workspaces.ts'
 import { useStore } from '../../../create-store.ts'
 import { browserFrameScheduler } from '../../../workspace/current-run/frame-scheduler.ts'
 import type { FinishedRun } from '../../../workspace/current-run/run-state.ts'
@@ -82,7 +83,7 @@ function listOptions(
     const unit = description.knobs.find(({ id }) => id === knob)?.unit ?? ''
     const format = (setting: unknown) =>
       `${getKnobLabel(knob)}: ${setting}${/^(ms|s|%)$/.test(unit) ? ` ${unit}` : ''}`
-    const request = { ...spec, knobs }
+    const request = omitLaterEdits(labStore.get(), { ...spec, knobs })
     return { value: 'knob', label: format(value), ownLabel: format(result.knobs[knob]), request }
   }
   const options = (ofNote ? [ofNote] : [])
