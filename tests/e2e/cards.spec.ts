@@ -8,13 +8,17 @@ test('reviews due cards by keyboard, undoes a grade, and postpones a known card'
 }) => {
   orrery.preferExplore()
   const data = orrery.dataFolder
-  const marks = { 'workedThrough.retry': true, 'workedThrough.indexing': true }
+  const labs = ['retry', 'indexing', 'caching', 'sharding']
+  const marks = Object.fromEntries(labs.map((lab) => [`workedThrough.${lab}`, true]))
   const preferences = { lastLab: 'retry', ...marks }
   writeFileSync(path.join(data, 'preferences.json'), JSON.stringify(preferences))
   const page = await orrery.open()
   const due = page.getByRole('heading', { name: /cards are due/ })
   await expect(due).toBeVisible()
   const count = Number(/\d+/.exec(await due.innerText())![0])
+  await expect(page.locator('.front-review li').last()).toContainText('2 other subjects')
+  const rows = await page.locator('.front-review li > small').allInnerTexts()
+  expect(rows.reduce((sum, text) => sum + Number.parseInt(text, 10), 0)).toBe(count)
 
   await page.keyboard.press('a')
   const card = page.getByRole('article', { name: 'Card' })
@@ -42,6 +46,15 @@ test('reviews due cards by keyboard, undoes a grade, and postpones a known card'
   await page.getByRole('button', { name: 'End review' }).click()
   await page.getByRole('link', { name: 'Orrery' }).click()
   await expect(page.getByRole('heading', { name: `${count - 1} cards are due` })).toBeVisible()
+
+  // The lab counts as practiced, but its notes have not been read.
+  await page.evaluate(() => location.assign('#/courses/large-scale-systems/data-storage'))
+  await expect(
+    page
+      .locator('.outline-list')
+      .getByText(/index.*\(unread\)$/i)
+      .first(),
+  ).toBeVisible()
 })
 
 test("pauses a card's run at an event and continues it as the answer", async ({ orrery }) => {
