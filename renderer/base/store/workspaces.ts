@@ -190,8 +190,8 @@ export function getExerciseRunFields(state: WorkspaceState, variant: string): Pa
 }
 
 /**
- * Prepares the request of an earlier run for repetition. A file that the request omits would get its
- * stored edits, which are newer than that run.
+ * Prepares the request of an earlier run for repetition. A file that the request omits would get
+ * its stored edits, which are newer than that run.
  */
 export function omitLaterEdits(state: WorkspaceState, request: RunRequest): RunRequest {
   const { variant, base = 'pattern', code = {} } = request
