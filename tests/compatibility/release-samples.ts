@@ -57,8 +57,10 @@ export class ReleaseSamples {
     await call('uploadImport', { offset: 0, bytes })
     const { files, rejected } = await call('previewImport', {})
     expect(rejected).toEqual([])
-    // An export contains everything except the approvals.
-    const expected = Object.keys(this.stored).filter((name) => !name.startsWith('consent/'))
+    // An export contains everything except the approvals and the last test of a design.
+    const expected = Object.keys(this.stored).filter(
+      (name) => !/^consent\/|\/result\.json$/.test(name),
+    )
     expect(files.map(({ file }) => file).sort()).toEqual(expected.sort())
     for (let remaining = files.length; remaining > 0; ) {
       const batch = await call('applyImport', {})

@@ -16,6 +16,7 @@ const sampleFolders = {
   '84fae8aa': '84fae8aa',
   '3ea13a43': '3ea13a43',
   dce8cdc63: 'dce8cdc63',
+  '374ebc343': '374ebc343',
 }
 /** Opening a lab or repeating a run rewrites these files. */
 const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
@@ -35,7 +36,9 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
   const countLines = (file: string) => stored[file]?.trim().split('\n').length ?? 0
   const { reviews, cards } = await client.study()
   expect(reviews).toHaveLength(countLines('reviews.jsonl'))
-  expect(cards.filter(({ run }) => run)).toHaveLength(countLines('cards.jsonl'))
+  expect(cards.filter(({ run, source }) => run ?? source)).toHaveLength(countLines('cards.jsonl'))
+  expect((await client.listMarks()).marks).toHaveLength(countLines('marks.jsonl'))
+  expect((await client.listNotebooks()).notebooks).toHaveLength(countLines('notebook-files.jsonl'))
   expect((await client.pastRuns({})).runs).toHaveLength(countLines('history.jsonl'))
   const savedRuns = Object.keys(stored).filter((name) => name.startsWith('runs/'))
   expect((await client.keptReplays()).replays).toHaveLength(savedRuns.length)
@@ -43,7 +46,7 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
     expect(Object.keys((await client.openLab({ lab })).answers), lab).toHaveLength(1)
   for (const [name, text] of Object.entries(stored)) {
     const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
-    if (lab === undefined) continue
+    if (lab === undefined || name.endsWith('/variant.txt')) continue
     const { edits, variantEdits = {}, exerciseCode = [] } = await client.openLab({ lab })
     const answers = exerciseCode.map((answer) => answer.edits)
     const workspaces = [edits, ...Object.values(variantEdits), ...answers]
