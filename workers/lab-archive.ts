@@ -6,6 +6,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import type { ArchivedRevision } from '../app/content/revisions/lab-revision.ts'
+import type { RecordedChange } from '../app/content/revisions/match-code.ts'
 import { getResourcePath } from './content-paths.ts'
 
 const archiveSuffix = '.json.br'
@@ -44,13 +45,9 @@ export function encodeLabArchive(revisions: readonly ArchivedRevision[]): Buffer
 }
 
 /** A change to an exercise's interface or task that makes earlier correct answers fail. */
-interface ExerciseChange {
+interface ExerciseChange extends RecordedChange {
   readonly lab: string
   readonly exercise: string
-  /** The last revision without the change. */
-  readonly afterRevision: number
-  /** A clause that says what changed. */
-  readonly reason: string
 }
 
 export function readExerciseChanges(patternsFolder: string): ExerciseChange[] {

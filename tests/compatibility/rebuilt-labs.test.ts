@@ -247,7 +247,7 @@ describe('the command line', () => {
     expect(getFingerprint(await runCli(...suggested.split(' ')))).toBe(getFingerprint(archived))
   })
 
-  test('runs old service files on their revision, but grades them on the current one', async () => {
+  test('runs and grades old service files on the revision that has their parameters', async () => {
     const getFolder = (files: Files) => writeFolder({ 'order.ts': files['services/order.ts']! })
     const patterns = path.join(root, 'patterns')
     const old = getFolder(readLabArchive(patterns, outbox)[0]!.files)
@@ -256,7 +256,7 @@ describe('the command line', () => {
     const current = getFolder(readLabFiles(patterns, outbox).files)
     expect((await runCli('run', outbox, '--code', current)).error).not.toContain('revision')
     const graded = await runCli('exercise', outbox, 'tidy-outbox', '--code', old)
-    expect(graded.error).toContain('To use the earlier exercise, add --revision 2.')
+    expect(graded.error).toMatch(/graded with revision 2 .*parameter "pollMs" does not exist/)
     expect(graded.error).not.toContain('Using archived')
   })
 

@@ -96,7 +96,7 @@ export function readCodeFolder(
 }
 
 /**
- * Returns the files that {@link readCodeFolder} matches with services, or else the modules, for
+ * Returns the files that {@link readCodeFolder} matches with services, and the modules, for
  * selecting a revision. It reports no errors, and an unreadable file is empty.
  */
 export function previewCodeFolder(folder: string | null): LabFileMap {
@@ -112,8 +112,7 @@ export function previewCodeFolder(folder: string | null): LabFileMap {
       return ''
     }
   }
-  const services = listSources(source)
-  const files = services.length > 0 ? services : listNestedSources(source, []).filter(isModuleFile)
+  const files = [...listSources(source), ...listNestedSources(source, []).filter(isModuleFile)]
   return Object.fromEntries(files.map((file) => [file, read(file)]))
 }
 

@@ -50,12 +50,11 @@ export async function executeExerciseCommand(
   args: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
-  const names = { exercise: args.exercise, code: previewCodeFolder(args.code) }
-  const hints: string[] = []
-  const loaded = loadLab(context, args.lab)
-  const lab = await selectRevision(context, loaded, args.revision, names, (hint) =>
-    hints.push(hint),
-  )
+  const lab = await selectRevision(context, loadLab(context, args.lab), args.revision, {
+    exercise: args.exercise,
+    code: previewCodeFolder(args.code),
+    isGraded: args.exercise !== null,
+  })
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
   if (description === null) throw new InvalidLabError(error!, lab)
   const { exercises } = description
@@ -63,8 +62,7 @@ export async function executeExerciseCommand(
     args.exercise === null ? exercises : [requireExercise(description, args.exercise)]
   if (exercises.length === 0)
     throw new UsageError(`The lab ${args.lab} has no exercises. Define them in exercises.ts.`)
-  if (args.code !== null)
-    return grade(context, { lab, description, solutions }, selected, args, hints)
+  if (args.code !== null) return grade(context, { lab, description, solutions }, selected, args)
   if (args.start !== undefined) {
     await terminal.print(...startExercise(lab, selected[0]!, args.start, args.json))
   } else if (args.show === 'solution') {
@@ -107,7 +105,6 @@ async function grade(
   { lab, description, solutions }: DescribedLab,
   exercises: readonly Exercise[],
   args: ExerciseRequest,
-  revisionHints: readonly string[],
 ): Promise<number> {
   const { code: from, exercise, json, failOnViolation, requireRaceTests } = args
   const source = createAnswerSource(context, args)
@@ -120,7 +117,6 @@ async function grade(
       source,
     )
     if (notice !== undefined) terminal.warnOnce(notice)
-    if (subject.lab === lab) for (const hint of revisionHints) terminal.warnOnce(hint)
     // The message of a syntax error already contains the advice.
     const needsAdvice =
       !verdict.solved && !['syntax', 'stopped', 'lab'].includes(verdict.error?.code ?? '')

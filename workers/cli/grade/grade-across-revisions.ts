@@ -3,7 +3,11 @@
  * check alone never selects that revision, because the check may have been corrected since.
  */
 import { omitRewordedCopies } from '../../../app/content/revisions/match-base-files.ts'
-import { findEditedRevision } from '../../../app/content/revisions/match-records.ts'
+import {
+  type CodeCandidate,
+  chooseRevisionByCode,
+  type RecordedChange,
+} from '../../../app/content/revisions/match-code.ts'
 import { isSameCode } from '../../../app/content/revisions/normalize-code.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../../app/model/protocol/exercise-types.ts'
@@ -52,32 +56,35 @@ export async function gradeAcrossRevisions(
   const { lab, exercise } = current
   let graded: GradedAnswer = await grade(current)
   if (source.isPinned || lab.folder !== undefined || isFinal(graded)) return graded
-  const changes = readExerciseChanges(context.folder).filter(
+  const changes: RecordedChange[] = readExerciseChanges(context.folder).filter(
     (change) => change.lab === lab.id && change.exercise === exercise.id,
   )
-  if (changes.length === 0 && !isIncompatible(graded)) return graded
-
   const { code } = graded
   const earlier = await listEarlierExercises(context, current)
   const outdated = listOutdatedCopies(current, earlier, code)
   if (outdated.length > 0) {
-    const own = Object.entries(code).filter(([file]) => !outdated.includes(file))
     const notice = `These read-only files are from an earlier revision, so their current versions were used: ${outdated.join(', ')}.`
-    graded = { ...(await grade(current, Object.fromEntries(own))), notice }
+    graded = { ...(await grade(current, omitFiles(code, outdated))), notice }
     if (isFinal(graded)) return graded
   }
-  const origin = findOrigin([current, ...earlier], code)
-  if (origin === current) return graded
-  const revision = origin.lab.revision!
-  const reason = isIncompatible(graded)
-    ? 'the files that an answer can edit or import are different'
-    : changes.find(({ afterRevision }) => revision <= afterRevision)?.reason
-  if (reason === undefined) return graded
-  const regraded = await grade(origin)
+  const omitOutdated = (subject: ExerciseSubject, files: LabFileMap) =>
+    omitFiles(files, listOutdatedCopies(subject, earlier, files))
+  const candidates = [current, ...earlier]
+    .map((subject) => toCandidate(subject, omitOutdated(subject, code)))
+    .filter(({ subject, code }) => subject === current || !changesReadOnlyFile(subject, code))
+  if (candidates.length === 1) return graded
+  if (isIncompatible(graded)) {
+    const reason = 'the files that an answer can edit or import are different'
+    changes.unshift({ afterRevision: candidates[1]!.revision, reason })
+  }
+  const { chosen, reason } = chooseRevisionByCode(candidates, code, changes)
+  const { subject, revision } = chosen
+  if (subject === current) return graded
+  const regraded = await grade(subject, omitOutdated(subject, source.read(subject)))
   if (isIncompatible(regraded)) return graded
   const notice =
-    `The answer was graded with revision ${revision} of ${lab.id}, which it appears to be written for. ` +
-    `The exercise has changed since then: ${reason}. To use the current exercise, add --revision current.`
+    `The answer was graded with revision ${revision} of ${lab.id}, the newest one that it fits. ` +
+    `It does not fit the later exercise because ${reason}. To use the current exercise, add --revision current.`
   return { ...regraded, notice }
 }
 
@@ -111,13 +118,18 @@ function listOutdatedCopies(
   )
 }
 
-/** Returns the exercise whose starting code the answer clearly resembles most, or the first. */
-function findOrigin(subjects: readonly ExerciseSubject[], code: LabFileMap): ExerciseSubject {
-  const candidates = subjects.map((subject) => {
-    const { revision = Infinity, simulation = null } = subject.lab
-    const start = Object.entries(getStart(subject))
-    const files = Object.fromEntries(start.map(([name, text]) => [`services/${name}`, text]))
-    return { subject, revision, simulation, files }
-  })
-  return findEditedRevision(candidates, code, candidates[0]).subject
+const omitFiles = (code: LabFileMap, names: readonly string[]): LabFileMap =>
+  Object.fromEntries(Object.entries(code).filter(([file]) => !names.includes(file)))
+
+function toCandidate(
+  subject: ExerciseSubject,
+  code: LabFileMap,
+): CodeCandidate & { readonly subject: ExerciseSubject } {
+  const { revision = Infinity, simulation = null } = subject.lab
+  const base = getStart(subject)
+  const files = Object.fromEntries(
+    Object.entries(base).map(([name, text]) => [`services/${name}`, text]),
+  )
+  const definition = subject.lab.files['lab.ts'] ?? ''
+  return { subject, revision, simulation, files, code, base, definition }
 }
