@@ -56,6 +56,7 @@ import { steppingMethods } from './stepping.ts'
 import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 import { whiteboardMethods } from './whiteboard.ts'
+import { sourceWorkspaceField, workspaceIdSchema } from './workspace-schema.ts'
 
 export type { LabProgress } from '../model/protocol/input-schemas.ts'
 
@@ -125,7 +126,9 @@ const labContents = createTitledObjectSchema('LabContents', {
   differs: z.record(z.string(), z.array(z.string())),
   /** `lab.ts` and `checks.ts`. For a custom lab, this contains every file by its path. */
   definition: files,
-  /** The user's edited files, by file name. */
+  /** The files of each workspace that has edits, by its ID. The default workspace is first. */
+  workspaces: z.record(z.string(), files),
+  /** The edits of the default workspace, which is the first variant that the user edited. */
   edits: files,
   /** The variant that `edits` started from. Absent if there are none, and for a design. */
   origin: z.string().optional(),
@@ -203,6 +206,7 @@ export const apiMethods = {
     params: z.strictObject({
       lab: labIdSchema,
       revision: revisionSchema.optional(),
+      workspace: workspaceIdSchema.optional(),
       exercise: exerciseIdSchema.optional(),
       file: codeFileNameSchema,
       text: sourceTextSchema,
@@ -210,18 +214,19 @@ export const apiMethods = {
       origin: z.string().min(1).max(200).optional(),
     }),
     result: emptyResult,
-    says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke. If `exercise` declares `editable`, the file is saved in its answer, and a read-only file is rejected. Without `exercise`, `origin` records the variant that the edits started from.',
+    says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke. If `exercise` declares `editable`, the file is saved in its answer, and a read-only file is rejected. Without `exercise`, `origin` records the variant that the edits started from. `workspace` replaces both parameters.',
   },
   resetFile: {
     params: z.strictObject({
       lab: labIdSchema,
       revision: revisionSchema.optional(),
+      workspace: workspaceIdSchema.optional(),
       exercise: exerciseIdSchema.optional(),
       file: codeFileNameSchema.optional(),
       baseHashes: z.record(z.string(), textHashSchema).optional(),
     }),
     result: z.object({ removed: files }),
-    says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone. It keeps a backup first, and fails if it cannot. If `exercise` declares `editable`, only its answer is reset.',
+    says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone. It keeps a backup first, and fails if it cannot. If `exercise` declares `editable`, only its answer is reset. `workspace` replaces that parameter.',
   },
   ...codeBackupMethods,
   saveNote: {
@@ -250,6 +255,7 @@ export const apiMethods = {
   startRun: {
     params: z.strictObject({
       ...runRequestFields,
+      ...sourceWorkspaceField,
       /** The execution host. Defaults to `simulation`. The others measure real time. */
       host: z.enum(['simulation', 'threads', 'servers']).optional(),
       /** Whether to record row changes for the tables pane. */
@@ -263,7 +269,7 @@ export const apiMethods = {
       exercise: exerciseIdSchema.optional(),
     }),
     result: z.object({ run: z.int() }),
-    says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window. If `exercise` declares `editable`, the variant `mine` is its answer, and `starting-code` is its starting code.',
+    says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window. If `exercise` declares `editable`, the variant `mine` is its answer, and `starting-code` is its starting code. With `workspace`, the run consists of `base` and `code` alone, and saved edits are not added.',
   },
   prepareLab: {
     params: z.strictObject({ lab: labIdSchema }),
@@ -271,7 +277,7 @@ export const apiMethods = {
     says: 'Prepares the code and the databases of a shipped lab that the user is likely to open next. It changes no progress, and it does nothing while a run is in progress.',
   },
   prepareRun: {
-    params: z.strictObject({ ...runRequestFields, history: z.boolean() }),
+    params: z.strictObject({ ...runRequestFields, ...sourceWorkspaceField, history: z.boolean() }),
     result: emptyResult,
     says: 'Executes a run that the user is likely to request, and keeps its result for `startRun`. It changes no progress, and it gives way to every other run.',
   },

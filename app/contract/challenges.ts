@@ -20,12 +20,14 @@ import {
   seedSchema,
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
+import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const files = z.record(z.string(), z.string())
 export const stageKey = { challenge: labIdSchema, stage: z.int().min(1).max(99) }
 export const board = boardSchema.meta({ title: 'Board' })
 export const designMode = z.enum(['board', 'code'])
 export const designSource = {
+  ...sourceWorkspaceField,
   /** Files that override the user's files, whether or not they are saved. */
   code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
   /** A board, whose generated files are used instead of the user's code. */

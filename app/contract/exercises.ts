@@ -13,6 +13,7 @@ import {
 } from '../model/protocol/input-schemas.ts'
 import type { SweepProgress } from '../model/protocol/sweep-types.ts'
 import type { DiffHunk } from '../simulation/exercise/solution-diff.ts'
+import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 const exerciseParams = { ...exerciseKey, revision: revisionSchema.optional() }
@@ -62,6 +63,7 @@ export const exerciseMethods = {
   judgeExercise: {
     params: z.strictObject({
       ...exerciseParams,
+      ...sourceWorkspaceField,
       /** Files that override the user's files, whether or not they are saved. */
       code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
       /** The number of seeds for the exercise's main run. Defaults to a small number. */

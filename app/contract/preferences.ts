@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { jsonSchema, runRequestFields } from '../model/protocol/input-schemas.ts'
+import { workspaceIdSchema } from './workspace-schema.ts'
 
 const theme = z.enum(['dark', 'light', 'system'])
 /** A value of 1 means 100%. */
@@ -21,6 +22,8 @@ const lastLabState = z.object({
   revision: z.int().nullable(),
   /** The exercise whose answer was open. */
   exercise: z.string().nullable(),
+  /** The active workspace. Releases before 0.8.0 stored only `exercise`. */
+  workspace: workspaceIdSchema.optional(),
   /** The settings of the next run. */
   next: savedRunSettings,
   /** The displayed run and the row of the playhead. */

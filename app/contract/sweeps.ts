@@ -6,6 +6,7 @@ import {
   runRequestFields,
 } from '../model/protocol/input-schemas.ts'
 import type { SweepDoneReport, SweepProgress } from '../model/protocol/sweep-types.ts'
+import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const smallCount = z.int().min(1).max(8)
 const largeCount = z.int().min(1).max(10_000_000)
@@ -15,6 +16,7 @@ export const sweepMethods = {
   startSweep: {
     params: z.strictObject({
       ...runRequestFields,
+      ...sourceWorkspaceField,
       /** If this exercise declares `editable`, the variant `mine` is its answer. */
       exercise: exerciseIdSchema.optional(),
       mode: z.enum(['seeds', 'crash-points', 'messages', 'orders', 'mix', 'clocks', 'comparisons']),

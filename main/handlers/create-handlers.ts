@@ -189,9 +189,11 @@ const createWritingHandlers = (
   consent: ConsentManager,
 ): WritingHandlers => ({
   saveFile: async (params) => {
-    const { lab, exercise, file, text, baseHash, origin } = params
+    const { lab, file, text, baseHash } = params
     const { saved } = await labService.runSerially(async () => {
-      const workspace = await labService.workspaces.prepareSave(params)
+      const located = await labService.workspaces.locate(params)
+      const { exercise, origin } = located
+      const workspace = await labService.workspaces.prepareSave(located)
       const wasEdited = files.isEdited(lab)
       const saved = Promise.all([
         origin !== undefined && exercise === undefined && files.saveOrigin(workspace, origin),
@@ -208,7 +210,8 @@ const createWritingHandlers = (
   resetFile: async (params, { emit }) => {
     const { lab, file, baseHashes } = params
     const { removed, saved } = await labService.runSerially(async () => {
-      const { name, source } = await labService.workspaces.findResetTarget(params)
+      const located = await labService.workspaces.locate(params)
+      const { name, source } = await labService.workspaces.findResetTarget(located)
       return files.removeEdits(name, file, baseHashes, (texts) => {
         // Only its hash identifies pending code in a backup, and this call records the hash.
         consent.inspectWorkspace(name, texts)

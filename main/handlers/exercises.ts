@@ -36,7 +36,10 @@ export function createExerciseHandlers(
       const { lab, exercise, code, seeds } = params
       const { workspace } = await requireExercise(params)
       const graded = await openExerciseWorkspace(workspace, exercise)
-      const attempt = await graded.createSubmission(exercise, code)
+      const source =
+        params.workspace && (await labService.workspaces.openSource(workspace, params.workspace))
+      const edits = await (source ?? graded).readApprovedEdits()
+      const attempt = graded.createSubmission(exercise, { ...(!source && edits), ...code })
       const submission = { ...attempt, explain: true, ...(seeds === undefined ? {} : { seeds }) }
       return runs.grade(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict

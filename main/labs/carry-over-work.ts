@@ -5,7 +5,11 @@
 
 import { areFilesUnchanged } from '../../app/content/revisions/match-base-files.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
-import { readAnswers } from './workspaces/answer-workspace.ts'
+import {
+  AnswerWorkspace,
+  openExerciseWorkspace,
+  readAnswers,
+} from './workspaces/answer-workspace.ts'
 import type { LabWorkspace } from './workspaces/lab-workspace.ts'
 import type { Workspace } from './workspaces/workspace.ts'
 
@@ -52,11 +56,11 @@ async function planCopies(
     candidates.push({ from: archived, to: current, edits: Object.fromEntries(used) })
   }
   if (work.size > candidates.length) {
-    const targets = (await readAnswers(current)).answers
     for (const from of (await readAnswers(archived)).answers) {
-      const to = targets.find(({ exercise }) => exercise.id === from.exercise.id)
+      // An exercise whose starting code is invalid cannot receive an answer.
+      const to = await openExerciseWorkspace(current, from.exercise.id).catch(() => null)
       const { edits } = from.toExerciseCode()
-      if (to && Object.keys(edits).every((file) => !to.isReadOnly(file)))
+      if (to instanceof AnswerWorkspace && Object.keys(edits).every((file) => !to.isReadOnly(file)))
         candidates.push({ from, to, edits })
     }
   }

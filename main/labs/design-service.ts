@@ -90,11 +90,16 @@ export class DesignService {
   /** Returns the files of a board, or else the user's code. Throws for a board that is refused. */
   async readDesign(
     challenge: Challenge,
-    { board, code, stage }: Pick<ApiParams<'submitDesign'>, 'board' | 'code' | 'stage'>,
+    {
+      board,
+      code,
+      workspace,
+      stage,
+    }: Pick<ApiParams<'submitDesign'>, 'board' | 'code' | 'workspace' | 'stage'>,
   ): Promise<{ files: DesignFiles; drawn?: BoardDesign }> {
     if (board === undefined) {
-      const workspace = await this.#workspaces.openDesign(challenge)
-      return { files: await workspace.readApprovedDesign(code) }
+      const design = await this.#workspaces.openDesign(challenge)
+      return { files: await design.readApprovedDesign({ code, workspace }) }
     }
     const drawn = buildBoardDesign(await this.requireKit(challenge, board), board, stage)
     // Orrery wrote this code, so it needs no approval even if an import contained the same text.

@@ -1,7 +1,9 @@
 /** Builds what a window receives when it opens a lab. */
 
 import type { LabContents } from '../../app/contract/api.ts'
-import { getVariantOfWorkspace } from '../../app/contract/variant-workspaces.ts'
+import type { ExerciseCode } from '../../app/contract/exercises.ts'
+import { parseStoredWorkspaceName } from '../../app/contract/released-workspace-names.ts'
+import type { WorkspaceSubject } from '../../app/contract/workspace-id.ts'
 import { selectLessonGlossary } from '../../app/model/lab/glossary.ts'
 import {
   listVariantNames,
@@ -11,11 +13,13 @@ import {
 import type { StudyHistory } from './study-history.ts'
 import { readAnswers } from './workspaces/answer-workspace.ts'
 import type { LabWorkspace } from './workspaces/lab-workspace.ts'
+import type { WorkspaceFolders } from './workspaces/workspace-folders.ts'
 import { findWorkspaceOrigin } from './workspaces/workspace-origin.ts'
 
 export async function readLabContents(
   workspace: LabWorkspace,
   study: StudyHistory,
+  folders: WorkspaceFolders,
 ): Promise<Omit<LabContents, 'summary'>> {
   const { lab } = workspace
   const { catalogue, files, solved } = workspace.context
@@ -28,8 +32,10 @@ export async function readLabContents(
   const { answers, problems } = await readAnswers(workspace)
   const hasPendingAnswer = answers.some(({ pending }) => Object.keys(pending).length > 0)
   const stored = answers.map((answer) => answer.toExerciseCode())
-  const exerciseCode = stored.filter(({ exercise }) => !getVariantOfWorkspace(exercise))
-  const ofVariants = stored.filter((code) => !exerciseCode.includes(code))
+  const selectKind = (kind: WorkspaceSubject['kind']): ExerciseCode[] =>
+    stored.filter(({ exercise }) => parseStoredWorkspaceName(exercise).kind === kind)
+  const exerciseCode = selectKind('exercise')
+  const ofVariants = selectKind('variant')
   const all = lab.files.files
   const variants = listVariantNames(all)
   return {
@@ -50,6 +56,7 @@ export async function readLabContents(
     differs: Object.fromEntries(
       variants.map((name) => [name, [...listVariantOverrides(all, name)]]),
     ),
+    workspaces: await folders.listEdits(workspace, edits, stored),
     edits,
     ...(origin !== undefined && { origin }),
     ...(exerciseCode.length > 0 && { exerciseCode }),

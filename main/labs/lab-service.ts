@@ -105,7 +105,7 @@ export class LabService {
     const { lab } = workspace
     const [description, contents] = await Promise.all([
       workspace.findLabToDescribe().then((found) => this.#catalogue.description(found ?? lab)),
-      readLabContents(workspace, this.study),
+      readLabContents(workspace, this.study, this.workspaces.folders),
     ])
     return { summary: this.#summary(lab, description), ...contents }
   }

@@ -11,10 +11,11 @@ test('recognizes a suggestion that 0.6.0 saved, unless the learner has added to 
     .replace('// The first call', '// [2] The first call')
     .replace('// Each state change', '// [3] Each state change')
   const contents = { summary: { id: 'circuit-breaker' }, variants: { pattern } }
-  const find = (edits: object) => findSavedSuggestion({ contents, exercise: null, edits } as never)
-  expect(find({ [file]: text })).toEqual({ workspace: null, file })
+  const workspace = 'variant:pattern'
+  const find = (edits: object) => findSavedSuggestion({ contents, workspace, edits } as never)
+  expect(find({ [file]: text })).toEqual({ workspace, file })
   const copied = pattern['checkout.ts']!.replace('// Each attempt', '// [4] Each attempt')
-  expect(find({ [file]: text, 'checkout.ts': copied })).toEqual({ workspace: null, file })
+  expect(find({ [file]: text, 'checkout.ts': copied })).toEqual({ workspace, file })
   expect(find({ [file]: `${text}// Mine\n` })).toBeUndefined()
   expect(find({ [file]: text, 'checkout.ts': '// Mine' })).toBeUndefined()
 })

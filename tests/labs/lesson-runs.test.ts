@@ -84,12 +84,11 @@ function resolveKnobs(run: ResolvedRunReference, lab: LabDescription): Record<st
 
 /** Returns the state after a run, with the only part of its result that the decision reads. */
 function finishRun(run: ResolvedRunReference, lab: LabDescription): RunState {
-  const spec = createRunRequest(
-    lab.id,
-    run.variant,
-    {},
-    { ...run, faults: [], withoutScenarioFaults: false },
-  )
+  const spec = createRunRequest(lab.id, run.variant, {
+    ...run,
+    faults: [],
+    withoutScenarioFaults: false,
+  })
   return {
     phase: 'done',
     run: 1,

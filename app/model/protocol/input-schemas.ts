@@ -163,6 +163,8 @@ export const runRequestFields = {
   code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
   /** Overrides for the code of a custom lab, by path, such as `lab.ts` or `services/order.ts`. */
   definition: z.record(labCodePathSchema, sourceTextSchema).optional(),
+  /** If true, saved code that `definition` omits is not part of the run. */
+  isDefinitionComplete: z.boolean().optional(),
 }
 
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }

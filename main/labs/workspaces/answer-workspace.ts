@@ -1,8 +1,18 @@
-import { getAnswerWorkspaceName } from '../../../app/contract/data-folder-paths.ts'
+import {
+  getAnswerWorkspaceName,
+  getExerciseOfWorkspace,
+} from '../../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
 import type { ExerciseCode } from '../../../app/contract/exercises.ts'
-import { getVariantWorkspaceId } from '../../../app/contract/variant-workspaces.ts'
-import { type LabFileMap, listVariantNames } from '../../../app/model/lab/lab-files.ts'
+import {
+  formatStoredWorkspaceName,
+  parseStoredWorkspaceName,
+} from '../../../app/contract/released-workspace-names.ts'
+import {
+  type LabFileMap,
+  listVariantNames,
+  resolveVariantFiles,
+} from '../../../app/model/lab/lab-files.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
 import type { ExerciseSubmission } from '../../../app/model/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
@@ -95,8 +105,7 @@ export class AnswerWorkspace implements Workspace {
   }
 
   /** Grading adds the starting code and reports a change to a read-only file in its verdict. */
-  async createSubmission(exercise: string, unsaved: LabFileMap = {}): Promise<ExerciseSubmission> {
-    const code = { ...(await this.readApprovedEdits()), ...unsaved }
+  createSubmission(exercise: string, code: LabFileMap): ExerciseSubmission {
     return { lab: this.#parent.lab.files, exercise, code }
   }
 
@@ -120,20 +129,32 @@ export class AnswerWorkspace implements Workspace {
   }
 }
 
-/** Like the lab's workspace, the edits of a variant overlay `pattern` and can change any file. */
-function listVariantSubjects(parent: LabWorkspace): Exercise[] {
-  if (parent.lab.challenge) return []
-  const editable = Object.keys(parent.getBaseFiles())
-  return listVariantNames(parent.lab.files.files).map((name) => ({
-    id: getVariantWorkspaceId(name),
-    variant: 'pattern',
-    editable,
-  }))
+/**
+ * Describes a variant or an experiment like an exercise in which every file is editable. Returns
+ * undefined if the name is that of an exercise, or if the lab lacks the variant.
+ */
+function describeAsExercise({ lab }: LabWorkspace, id: string): Exercise | undefined {
+  const subject = parseStoredWorkspaceName(id)
+  if (subject.kind === 'exercise' || lab.challenge) return undefined
+  if (!listVariantNames(lab.files.files).includes(subject.variant)) return undefined
+  // The edits of every variant overlay `pattern`.
+  const variant = subject.kind === 'variant' ? 'pattern' : subject.variant
+  return { id, variant, editable: Object.keys(resolveVariantFiles(lab.files.files, variant) ?? {}) }
 }
 
-/** Lists the exercises and the variants for which the user's code can be stored. */
+/** Lists the exercises, the variants, and the experiments that have a draft. */
 async function listAnswerSubjects(parent: LabWorkspace): Promise<Exercise[]> {
-  return [...(await parent.listExercises()), ...listVariantSubjects(parent)]
+  const { id, files, revisions } = parent.lab
+  const variants = listVariantNames(files.files).map((variant) =>
+    formatStoredWorkspaceName({ kind: 'variant', variant }),
+  )
+  const stored = parent.context.files
+    .listAnswerWorkspaces(id, revisions?.revision ?? 1)
+    .flatMap((name) => getExerciseOfWorkspace(name) ?? [])
+  const others = [...new Set([...variants, ...stored])].flatMap(
+    (name) => describeAsExercise(parent, name) ?? [],
+  )
+  return [...(await parent.listExercises()), ...others]
 }
 
 /** Returns the answer to an exercise, or the lab's workspace if it has no separate one. */
@@ -142,7 +163,9 @@ export async function openExerciseWorkspace(
   id: string | undefined,
 ): Promise<Workspace> {
   if (id === undefined) return parent
-  const exercise = (await listAnswerSubjects(parent)).find((candidate) => candidate.id === id)
+  const exercise =
+    describeAsExercise(parent, id) ??
+    (await parent.listExercises()).find((candidate) => candidate.id === id)
   return exercise?.editable === undefined ? parent : AnswerWorkspace.read(parent, exercise)
 }
 

@@ -1,15 +1,21 @@
 import type { LabContents } from '../../../app/contract/api.ts'
 import { isServiceCode, labDefinitionFiles } from '../../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
-import { LabWorkspace, pickFiles } from './lab-workspace.ts'
+import { filterFiles, LabWorkspace } from './lab-workspace.ts'
 import type { RunParams } from './workspace.ts'
 
 /** The user's edits of a custom lab, whose own files the user can also read and change. */
 export class CustomLabWorkspace extends LabWorkspace {
   /** Applies the editor's unsaved changes to the lab's files. */
-  override getFilesToRun({ definition = {} }: RunParams): LabFiles {
-    const paths = [...labDefinitionFiles, ...Object.keys(definition).filter(isServiceCode)]
-    const files = { ...this.lab.files.files, ...pickFiles(definition, paths) }
+  override getFilesToRun({ definition = {}, isDefinitionComplete }: RunParams): LabFiles {
+    const isCode = (path: string): boolean =>
+      isServiceCode(path) || labDefinitionFiles.some((file) => file === path)
+    const isKept = (path: string): boolean =>
+      !isDefinitionComplete || !isCode(path) || Object.hasOwn(definition, path)
+    const files = {
+      ...filterFiles(this.lab.files.files, isKept),
+      ...filterFiles(definition, isCode),
+    }
     const original = this.context.catalogue.findLabWithViews(files['views.ts'])?.files.files
     return { ...this.lab.files, files, ...(original && { original }) }
   }

@@ -61,12 +61,20 @@ export class DesignWorkspace extends LabWorkspace {
    * Returns the files of a design. The variant `mine` is the user's design, and `pattern` is the
    * starting design. Throws `consent` if a file is not approved.
    */
-  async readApprovedDesign(unsaved?: DesignFiles, variant = userVariantId): Promise<DesignFiles> {
+  async readApprovedDesign({
+    code,
+    workspace,
+    variant = userVariantId,
+  }: Partial<RunParams> = {}): Promise<DesignFiles> {
     if (variant !== userVariantId && variant !== 'pattern')
       throw createOrreryError('not-found', `${this.lab.id} has no variant ${variant}.`)
     const edits = variant === userVariantId ? await this.readEdits() : {}
     this.requireConsent(edits)
-    const design = { ...getStartingDesign(this.#challenge), ...edits, ...unsaved }
+    const design = {
+      ...getStartingDesign(this.#challenge),
+      ...(workspace === undefined && edits),
+      ...code,
+    }
     const pending = this.context.consent.admit(this.lab.files, design)
     if (pending.length > 0) throw createConsentError(pending)
     return design
@@ -74,7 +82,7 @@ export class DesignWorkspace extends LabWorkspace {
 
   /** Plans a practice run. Throws `invalid` if the design cannot run. */
   override async planRun(params: RunParams): Promise<PlannedRun> {
-    const code = await this.readApprovedDesign(params.code, params.variant)
+    const code = await this.readApprovedDesign(params)
     try {
       const design = prepareDesign(this.lab.archivedChallenge ?? this.#challenge, code)
       const run = createDesignRunSpec(design, params.scenario, params.seed)

@@ -90,19 +90,21 @@ export class LabWorkspace implements Workspace {
   }
 
   async planRun(params: RunParams): Promise<PlannedRun> {
-    const usesEdits = params.variant === userVariantId
-    const variant = usesEdits ? (params.base ?? 'pattern') : params.variant
-    const services = resolveVariantFiles(this.lab.files.files, variant)
+    const isComplete = params.workspace !== undefined
+    const isUserCode = params.variant === userVariantId
+    const usesBase = isUserCode || (isComplete && params.variant === 'starting-code')
+    const variant = usesBase ? (params.base ?? 'pattern') : params.variant
+    const lab = this.getFilesToRun(params)
+    const services = resolveVariantFiles(lab.files, variant)
     if (services === null)
       throw createOrreryError('not-found', `${this.lab.id} has no variant ${variant}.`)
-    const edits = usesEdits ? await this.readEdits() : {}
+    const edits = isUserCode && !isComplete ? await this.readEdits() : {}
     this.requireConsent(edits)
     const code = filterFiles({ ...edits, ...params.code }, (file) => isUsableEdit(services, file))
-    return { spec: { lab: this.getFilesToRun(params), variant, code, ...getRunSettings(params) } }
+    return { spec: { lab, variant, code, ...getRunSettings(params) } }
   }
 
-  async createSubmission(exercise: string, unsaved: LabFileMap = {}): Promise<ExerciseSubmission> {
-    const edits = { ...(await this.readApprovedEdits()), ...unsaved }
+  createSubmission(exercise: string, edits: LabFileMap): ExerciseSubmission {
     const code = filterFiles(edits, (file) => this.acceptsFile(file))
     // The user's files always override the pattern variant, whichever variant they started from.
     // Without user files, the exercise's starting code is graded.
@@ -131,11 +133,11 @@ export class LabWorkspace implements Workspace {
   }
 }
 
-function filterFiles(files: LabFileMap, keep: (file: string) => boolean): LabFileMap {
+export function filterFiles(files: LabFileMap, keep: (file: string) => boolean): LabFileMap {
   return pickFiles(files, Object.keys(files).filter(keep))
 }
 
-export function pickFiles(files: LabFileMap, names: readonly string[]): LabFileMap {
+function pickFiles(files: LabFileMap, names: readonly string[]): LabFileMap {
   return Object.fromEntries(
     names.filter((name) => name in files).map((name) => [name, files[name]!]),
   )

@@ -3,9 +3,10 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import { getRevisionFolderName, getWorkspacePath } from '../../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
 import {
-  getVariantOfWorkspace,
-  getVariantWorkspaceId,
-} from '../../../app/contract/variant-workspaces.ts'
+  formatStoredWorkspaceName,
+  parseStoredWorkspaceName,
+} from '../../../app/contract/released-workspace-names.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import type { Challenge } from '../../../app/design/challenge/challenge-library.ts'
 import { getChallengeLabId } from '../challenge-labs.ts'
 import type { ResolvedLab, RevisionRequest } from '../revision-resolver.ts'
@@ -21,9 +22,11 @@ import {
   type Workspace,
   type WorkspaceContext,
 } from './workspace.ts'
+import { WorkspaceFolders } from './workspace-folders.ts'
 
 /** Finds the workspace that a call refers to. */
 export class WorkspaceResolver {
+  readonly folders = new WorkspaceFolders()
   readonly #context: WorkspaceContext
   /** The workspace that was last opened for each lab. Every keystroke triggers a save. */
   readonly #lastOpened = new Map<string, LabWorkspace>()
@@ -62,7 +65,9 @@ export class WorkspaceResolver {
   openForRun(params: RunParams): Promise<LabWorkspace> {
     const usesEdits = params.variant === userVariantId
     const names: RequestedNames = {
-      variants: [usesEdits || isStartingCodeRun(params) ? params.base : params.variant],
+      variants: [
+        usesEdits || params.workspace || isStartingCodeRun(params) ? params.base : params.variant,
+      ],
       scenario: params.scenario,
       exercise: params.exercise,
       knobs: Object.entries(params.knobs),
@@ -75,11 +80,37 @@ export class WorkspaceResolver {
 
   async planRun(params: RunParams): Promise<PlannedRun> {
     const parent = await this.openForRun(params)
+    if (params.workspace === undefined) return this.#planRunWithSavedEdits(parent, params)
+    if (this.#context.consent.hasPending) {
+      // Opening an answer allows its starting code. The request's code can hide a pending file.
+      const source = await this.openSource(parent, params.workspace)
+      if (params.variant === userVariantId) await source.readApprovedEdits()
+    }
+    return parent.planRun(params)
+  }
+
+  /** Opens the workspace that the code of a request came from. */
+  async openSource(parent: LabWorkspace, id: WorkspaceId): Promise<Workspace> {
+    return openExerciseWorkspace(parent, (await this.folders.locate(parent, id)).exercise)
+  }
+
+  /** Replaces the `workspace` of a save or a reset with the parameters that select its folder. */
+  async locate<Params extends ApiParams<'resetFile'>>(params: Params): Promise<Params> {
+    const { lab, revision, workspace } = params
+    if (workspace === undefined) return params
+    const parent = this.#findCached(lab, revision) ?? (await this.open(lab, { revision }))
+    const folder = await this.folders.locate(parent, workspace)
+    return { ...params, exercise: folder.exercise, origin: folder.origin }
+  }
+
+  /** Without `workspace`, a request for `mine` adds its code to the saved edits. */
+  async #planRunWithSavedEdits(parent: LabWorkspace, params: RunParams): Promise<PlannedRun> {
     const mayUseAnswer = params.variant === userVariantId || isStartingCodeRun(params)
     const workspace = mayUseAnswer ? await openExerciseWorkspace(parent, params.exercise) : parent
     // A run of a further variant's edits carries its code, which can hide a pending file.
     if (mayUseAnswer && workspace === parent && params.base && this.#context.consent.hasPending) {
-      const edits = await openExerciseWorkspace(parent, getVariantWorkspaceId(params.base))
+      const name = formatStoredWorkspaceName({ kind: 'variant', variant: params.base })
+      const edits = await openExerciseWorkspace(parent, name)
       await edits.readApprovedEdits()
     }
     return workspace.planRun(params)
@@ -92,7 +123,7 @@ export class WorkspaceResolver {
   async prepareSave(params: ApiParams<'saveFile'>): Promise<string> {
     const { lab, revision, file, text } = params
     const { consent, files } = this.#context
-    const cached = this.#isVersioned(lab, revision) ? undefined : this.#lastOpened.get(lab)
+    const cached = this.#findCached(lab, revision)
     const workspace =
       (await this.#findEditedAnswer(params)) ??
       (cached?.acceptsFile(file)
@@ -123,6 +154,10 @@ export class WorkspaceResolver {
     return this.#isVersioned(id, request.revision) ? (await this.open(id, request)).name : id
   }
 
+  #findCached(id: string, revision: number | undefined): LabWorkspace | undefined {
+    return this.#isVersioned(id, revision) ? undefined : this.#lastOpened.get(id)
+  }
+
   #isVersioned(id: string, revision: RevisionRequest['revision']): boolean {
     return revision !== undefined || this.#context.catalogue.hasArchive(id)
   }
@@ -136,8 +171,9 @@ export class WorkspaceResolver {
   ): Promise<Workspace | null> {
     const { lab: id, revision, exercise } = params
     if (exercise === undefined) return null
-    const variant = getVariantOfWorkspace(exercise)
-    if (variant !== undefined) {
+    const subject = parseStoredWorkspaceName(exercise)
+    if (subject.kind !== 'exercise') {
+      const { variant } = subject
       const lab = await this.open(id, { revision, names: { variants: [variant] } })
       const edits = await openExerciseWorkspace(lab, exercise)
       if (edits === lab) throw createOrreryError('not-found', `${id} has no variant ${variant}.`)

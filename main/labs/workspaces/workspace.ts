@@ -21,8 +21,8 @@ export interface Workspace {
   beforeSave(file: string, text: string): void
   /** Builds a run specification from the request and the current files. */
   planRun(params: RunParams): Promise<PlannedRun>
-  /** Builds an exercise submission from the stored edits and the unsaved ones. */
-  createSubmission(exercise: string, unsaved?: LabFileMap): Promise<ExerciseSubmission>
+  /** Builds an exercise submission from a complete set of edits. */
+  createSubmission(exercise: string, edits: LabFileMap): ExerciseSubmission
 }
 
 export interface WorkspaceContext {

@@ -60,7 +60,7 @@ export function showVariant(variant: string): void {
   // The user's variant then holds the edits of this variant.
   const id = comparedVariant === null ? findVariantEdits(state, variant) : undefined
   const workspace = id !== undefined &&
-    id !== state.exercise && {
+    id !== state.workspace && {
       ...exchangeWorkspace(state, id),
       removed: null,
       revision: getNextLabRevision(),

@@ -5,14 +5,11 @@ import { showLabFile, updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, isLabOpen, type LabState, labStore, type OpenLabState } from './lab.ts'
 import { isCodeLocked } from './locked-variant.ts'
 import { flushPendingCodeEdits, queueEdits, queueLabFiles } from './save-code.ts'
-import { getBaseVariant } from './suggested-code.ts'
-import { replayCodeStore, replayVariantName } from './temporary-variants.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
   listCodeFiles,
-  patternVariantName,
   userVariant,
 } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
@@ -27,23 +24,11 @@ function isEditable(state: LabState): state is OpenLabState {
   return isLabOpen(state) && !isCodeLocked(state)
 }
 
-function getOrigin(variant: string): string {
-  if (variant === userVariant) return patternVariantName
-  return (
-    (variant === replayVariantName && replayCodeStore.get().replayCode?.base) ||
-    getBaseVariant(variant)
-  )
-}
-
 /** Queues edits. The first edit of a built-in variant copies that variant to a free workspace. */
 function queueVariantEdits(state: OpenLabState, files: FileTextsByName): Partial<LabState> {
   if (!getWorkspace(state).startsFromDisplayedVariant) return queueEdits(state, files)
-  const id = findFreeWorkspace(state, state.variant) ?? null
-  const free = id === state.exercise ? state : exchangeWorkspace(state, id)
-  // The ID of every other workspace names its variant.
-  const origin = id === null && { origin: getOrigin(state.variant) }
-  const contents = { ...free.contents, ...origin }
-  const workspace = { contents, ...(id !== state.exercise && { exercise: id, edits: free.edits }) }
+  const id = findFreeWorkspace(state, state.variant) ?? state.workspace
+  const workspace = id === state.workspace ? {} : exchangeWorkspace(state, id)
   const copied = { ...copyVariantAsEdits(state.contents, state.variant), ...files }
   return { ...workspace, ...queueEdits({ ...state, ...workspace }, copied) }
 }
@@ -127,6 +112,6 @@ export function copyVariantToUserEdits(): void {
   if (!isEditable(state) || !getWorkspace(state).startsFromDisplayedVariant) return
   // The copy is not an edit by the user, so the last reset can still be undone.
   const queued = queueVariantEdits(state, {})
-  const removed = 'exercise' in queued ? null : state.removed
+  const removed = 'workspace' in queued ? null : state.removed
   updateLabFiles({ ...queued, removed, saving: state.saving, revision: getNextLabRevision() })
 }

@@ -30,7 +30,7 @@ beforeEach(async () => {
         summary: { id: 'lab', own: false, description: { services: ['a', 'b'], scenarios: [] } },
         variants: { pattern: { 'a.ts': 'a', 'b.ts': 'b' } },
         definition: {},
-        edits,
+        workspaces: { 'variant:pattern': edits },
         unsaved: [],
         ownNote: '',
       }

@@ -1,6 +1,7 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 
 import type { FileSavedEvent, LabContents } from '../../../app/contract/api.ts'
+import { parseWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { withLabFiles } from './custom-lab-files.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, labStore } from './lab.ts'
@@ -16,7 +17,7 @@ import {
 import { noteDrafts } from './user-note.ts'
 import { type FileTextsByName, userVariant } from './variant-files.ts'
 import { reportSaveOutcomes, watchSavedWork } from './watch-saved-work.ts'
-import { findExerciseCode, selectWorkspace, withWorkspaceEdits } from './workspaces.ts'
+import { isVariantWorkspace, selectWorkspace, withWorkspaceEdits } from './workspaces.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
 export function watchExternalFileChanges(): void {
@@ -36,10 +37,10 @@ export function watchExternalFileChanges(): void {
   })
 }
 
-function isOwnSave({ lab, file, kind, exercise }: FileSavedEvent): boolean {
-  return kind === 'note'
-    ? noteDrafts.isSaving(lab)
-    : codeDrafts.isSaving(getFileDraftKey(lab, file, exercise))
+function isOwnSave({ lab, file, kind }: FileSavedEvent): boolean {
+  if (kind === 'note') return noteDrafts.isSaving(lab)
+  const workspace = kind === 'lab' ? undefined : labStore.get().workspace
+  return codeDrafts.isSaving(getFileDraftKey(lab, file, workspace))
 }
 
 /** Reloads are numbered, so that a slow response cannot replace a newer one. */
@@ -60,57 +61,44 @@ export async function reloadLabFiles(): Promise<void> {
     .catch(() => null)
   const state = labStore.get()
   if (fresh === null || reload < appliedReload || state.contents?.summary.id !== lab) return
-  const contents = withWorkspaceEdits(state.contents, state.exercise, state.edits)
+  const contents = withWorkspaceEdits(state.contents, state.workspace, state.edits)
   if (contents.revisions?.revision !== revision) return
   appliedReload = reload
 
-  const edits = mergeFiles(lab, contents.edits, fresh.edits, codeReadAt)
-  const exerciseCode = mergeAnswers(contents, fresh, codeReadAt)
-  const variantEdits = Object.fromEntries(
-    Object.entries(fresh.variantEdits ?? {}).map(([id, files]) => [
-      id,
-      mergeFiles(lab, contents.variantEdits?.[id] ?? {}, files, codeReadAt, id),
-    ]),
-  )
+  const workspaces = mergeWorkspaces(contents, fresh, codeReadAt)
+  const exerciseCode = mergeStartingCode(contents, fresh)
   const hasNewNote =
     noteDrafts.accept(lab, fresh.ownNote || null, noteReadAt) && fresh.ownNote !== contents.ownNote
   const withCode = contents.summary.own ? mergeCustomLab(contents, fresh, codeReadAt) : contents
   const hasNewCode =
-    edits !== contents.edits ||
+    workspaces !== contents.workspaces ||
     exerciseCode !== contents.exerciseCode ||
-    withCode !== contents ||
-    Object.entries(variantEdits).some(([id, files]) => files !== contents.variantEdits?.[id])
+    withCode !== contents
   // Code that another window imported must be locked here too.
   const { needsConsent, faults } = fresh
   const hasNewFaults = JSON.stringify(faults) !== JSON.stringify(contents.faults)
   if (!hasNewCode && !hasNewNote && !hasNewFaults && needsConsent === contents.needsConsent) return
 
   const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
-  // Undoing a reset needs the origin, although the workspace then has none on disk.
-  const origin = (edits !== contents.edits && fresh.origin) || contents.origin
-  const merged = {
-    ...withCode,
-    origin,
-    edits,
-    exerciseCode,
-    variantEdits,
-    ownNote,
-    needsConsent,
-    faults,
-  }
+  const merged = { ...withCode, workspaces, exerciseCode, ownNote, needsConsent, faults }
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
-  const workspace = selectWorkspace(merged, state.exercise)
-  const isExerciseGone = workspace.exercise !== state.exercise
+  // An empty workspace gives way to the edits that another window or editor has started.
+  const isEmpty = isVariantWorkspace(state.workspace) && !(state.workspace in workspaces)
+  const started = (Object.keys(workspaces) as WorkspaceId[]).find(
+    (id) => isEmpty && isVariantWorkspace(id) && !(id in contents.workspaces),
+  )
+  const workspace = selectWorkspace(merged, started ?? state.workspace)
+  const isWorkspaceGone = started === undefined && workspace.workspace !== state.workspace
   // Undoing a reset must not overwrite what another editor has written since then.
   const isUndoOutdated = Object.keys(state.removed ?? {}).some(
     (file) => workspace.edits[file] !== state.edits[file],
   )
   updateLabFiles({
     ...workspace,
-    ...(isUndoOutdated ? { removed: null } : {}),
-    ...(isExerciseGone ? { variant: userVariant, comparedVariant: null, removed: null } : {}),
+    ...(isUndoOutdated || started ? { removed: null } : {}),
+    ...(isWorkspaceGone ? { variant: userVariant, comparedVariant: null, removed: null } : {}),
     ...(hasNewCode ? { revision: getNextLabRevision() } : {}),
   })
   discardDraftsOfRemovedServices()
@@ -122,14 +110,14 @@ function mergeFiles(
   shown: FileTextsByName,
   fresh: FileTextsByName,
   readAt: number,
-  exercise: string | null = null,
+  workspace?: WorkspaceId,
 ): FileTextsByName {
   const merged = new Map(Object.entries(shown))
   let hasChanged = false
   for (const file of new Set([...Object.keys(shown), ...Object.keys(fresh)])) {
     const text = fresh[file]
     if (
-      !codeDrafts.accept(getFileDraftKey(lab, file, exercise), text, readAt) ||
+      !codeDrafts.accept(getFileDraftKey(lab, file, workspace), text, readAt) ||
       text === shown[file]
     )
       continue
@@ -140,20 +128,34 @@ function mergeFiles(
   return hasChanged ? Object.fromEntries(merged) : shown
 }
 
-/** Returns the shown list itself if nothing has changed. */
-function mergeAnswers(
+/** Returns the shown workspaces themselves if nothing has changed. */
+function mergeWorkspaces(
   shown: LabContents,
   fresh: LabContents,
   readAt: number,
-): LabContents['exerciseCode'] {
-  // While a custom lab's definition has an error, its exercises are unknown.
-  if (fresh.summary.problem) return shown.exerciseCode
-  const merged = fresh.exerciseCode?.map((code) => {
-    const shownEdits = findExerciseCode(shown, code.exercise)?.edits ?? {}
-    const edits = mergeFiles(shown.summary.id, shownEdits, code.edits, readAt, code.exercise)
-    return { ...code, edits }
-  })
-  return JSON.stringify(merged) === JSON.stringify(shown.exerciseCode) ? shown.exerciseCode : merged
+): LabContents['workspaces'] {
+  const merged: LabContents['workspaces'] = {}
+  let hasChanged = false
+  for (const id of Object.keys({ ...fresh.workspaces, ...shown.workspaces }) as WorkspaceId[]) {
+    const before = shown.workspaces[id] ?? {}
+    // While a custom lab's definition has an error, its exercises are unknown.
+    const isUnknown = fresh.summary.problem && parseWorkspaceId(id).kind === 'exercise'
+    const files = isUnknown
+      ? before
+      : mergeFiles(shown.summary.id, before, fresh.workspaces[id] ?? {}, readAt, id)
+    hasChanged ||= files !== before
+    if (Object.keys(files).length > 0) merged[id] = files
+  }
+  return hasChanged ? merged : shown.workspaces
+}
+
+/** Returns the shown list itself if no exercise has changed. The answers are in `workspaces`. */
+function mergeStartingCode(shown: LabContents, fresh: LabContents): LabContents['exerciseCode'] {
+  const serialize = ({ exerciseCode = [] }: LabContents): string =>
+    JSON.stringify(exerciseCode.map(({ edits: _, ...starting }) => starting))
+  return fresh.summary.problem || serialize(shown) === serialize(fresh)
+    ? shown.exerciseCode
+    : fresh.exerciseCode
 }
 
 /** In a custom lab, every file can change, and with it the lesson and the cards. */

@@ -7,6 +7,7 @@ import { labStore } from './lab.ts'
 import { openLab } from './open-lab.ts'
 import { resetUserEdits, undoUserEditsReset } from './reset-edits.ts'
 import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
+import { getRunCode } from './run-code.ts'
 import { createRunRequest, runSettingsStore } from './run-settings.ts'
 import { flushPendingCodeEdits } from './save-code.ts'
 import { removeSuggestedCode, showSuggestedCode } from './temporary-variants.ts'
@@ -18,12 +19,7 @@ import {
   listLabVariants,
   listServiceFiles,
 } from './variant-files.ts'
-import {
-  getEditedVariant,
-  getExerciseRunFields,
-  getRunWorkspace,
-  listOpenableWorkspaces,
-} from './workspaces.ts'
+import { getEditedVariant, listOpenableWorkspaces } from './workspaces.ts'
 
 const contents = {
   summary: {
@@ -37,7 +33,7 @@ const contents = {
   },
   differs: { pattern: [], naive: ['order.ts'] },
   definition: { 'lab.ts': 'lab', 'checks.ts': 'checks' },
-  edits: {},
+  workspaces: {},
   unsaved: [],
 } as unknown as LabContents
 
@@ -48,7 +44,10 @@ beforeEach(async () => {
   vi.useFakeTimers()
   isDiskFull = false
   setRpcClient({
-    openLab: async () => ({ ...contents, edits: Object.fromEntries(disk) }),
+    openLab: async () => ({
+      ...contents,
+      workspaces: disk.size > 0 ? { 'variant:naive': Object.fromEntries(disk) } : {},
+    }),
     saveFile: async ({ lab, file, text }: { lab: string; file: string; text: string }) => {
       if (isDiskFull) throw new Error('disk full')
       if (lab !== 'outbox') throw new Error(`${lab} has no ${file}`)
@@ -168,12 +167,12 @@ test('edits, saves, and runs lab.ts of a custom lab like a service file', async 
   showLabFile('lab.ts')
   expect(canEditCurrentFile(labStore.get())).toBe(true)
   editFile('lab.ts', 'another lab')
-  const params = createRunRequest('outbox', 'naive', {}, runSettingsStore.get())
+  const params = createRunRequest('outbox', 'naive', runSettingsStore.get())
   expect(params.definition).toEqual({ 'lab.ts': 'another lab', 'checks.ts': 'checks' })
   expect(labStore.get()).toMatchObject({ variant: 'naive', edits: {}, saving: 'saving' })
   await flushPendingCodeEdits()
   expect([[...savedFiles], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
-  expect(createRunRequest('retry', 'naive', {}, runSettingsStore.get()).definition).toBeUndefined()
+  expect(createRunRequest('retry', 'naive', runSettingsStore.get()).definition).toBeUndefined()
 })
 
 test('switches files only if the displayed file was removed', () => {
@@ -187,14 +186,16 @@ test('switches files only if the displayed file was removed', () => {
 })
 
 test('each variant keeps its own edits', () => {
-  replaceLabContents({ ...contents, variantEdits: { 'variant--pattern': {} } })
   editFile('relay.ts', 'first')
   showVariant('pattern')
   expect(canEditCurrentFile(labStore.get())).toBe(true)
   editFile('relay.ts', 'second')
-  const request = { ...getExerciseRunFields(labStore.get(), 'mine'), variant: 'mine' }
-  expect(request.code).toEqual({ 'order.ts': 'order', 'relay.ts': 'second' })
-  expect(getRunWorkspace(labStore.get().contents, request)).toBe('variant--pattern')
+  expect(getRunCode(labStore.get(), 'mine')).toEqual({
+    variant: 'mine',
+    workspace: 'variant:pattern',
+    base: 'pattern',
+    code: { 'relay.ts': 'second' },
+  })
   showVariant('naive')
   expect(labStore.get().edits).toEqual({ 'order.ts': 'naive order', 'relay.ts': 'first' })
   showVariant('pattern')
@@ -202,10 +203,6 @@ test('each variant keeps its own edits', () => {
 })
 
 test('edits keep their variant when they come to resemble another one', () => {
-  replaceLabContents({
-    ...contents,
-    variantEdits: { 'variant--naive': {}, 'variant--pattern': {} },
-  })
   editFile('relay.ts', 'from naive')
   showVariant('pattern')
   editFile('relay.ts', 'from pattern')
@@ -215,7 +212,7 @@ test('edits keep their variant when they come to resemble another one', () => {
   expect(getEditedVariant(labStore.get())).toBe('naive')
   showVariant('pattern')
   expect(labStore.get().edits).toEqual({ 'relay.ts': 'from pattern' })
-  expect(listOpenableWorkspaces(labStore.get())).toEqual([null, 'variant--pattern'])
+  expect(listOpenableWorkspaces(labStore.get())).toEqual(['variant:naive', 'variant:pattern'])
   showVariant('naive')
   expect(labStore.get().edits).toEqual({ 'order.ts': 'order', 'relay.ts': 'from naive' })
 })

@@ -1,5 +1,6 @@
 /** Holds the open lab: its contents, the user's edits, and the displayed variant and file. */
 import type { LabContents } from '../../../app/contract/api.ts'
+import { patternWorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { createStore } from '../../create-store.ts'
 import type { ScenarioDescription } from './run-settings.ts'
 import { type FileTextsByName, patternVariantName } from './variant-files.ts'
@@ -44,7 +45,7 @@ export const closedLabState: LabState = {
   file: '',
   isFilePinned: false,
   comparedVariant: null,
-  exercise: null,
+  workspace: patternWorkspaceId,
   edits: {},
   removed: null,
   revision: 0,

@@ -24,7 +24,10 @@ const disk = new Map<string, string>()
 
 beforeEach(async () => {
   setRpcClient({
-    openLab: async () => ({ ...contents, edits: Object.fromEntries(disk) }),
+    openLab: async () => ({
+      ...contents,
+      workspaces: disk.size > 0 ? { 'variant:naive': Object.fromEntries(disk) } : {},
+    }),
     saveFile: async ({ file, text }: { file: string; text: string }) => disk.set(file, text),
     resetFile: async ({ file }: { file: string }) => {
       const removed = { [file]: disk.get(file) }

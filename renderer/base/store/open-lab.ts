@@ -1,5 +1,6 @@
 /** Loads a lab, or one of its revisions, into the store. */
 import type { LabContents } from '../../../app/contract/api.ts'
+import { formatWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { findExercise } from '../../../app/simulation/exercise/exercise-task.ts'
 import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { labLayoutStore, showLabLayout } from './lab-layout.ts'
@@ -13,19 +14,28 @@ import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
 import { listCodeFiles, listLabVariants, patternVariantName, userVariant } from './variant-files.ts'
 import { panesStore } from './visible-panes.ts'
 import { getWorkspace } from './workspace-kinds.ts'
-import { selectWorkspace } from './workspaces.ts'
+import { getAnsweredExercise, isVariantWorkspace, selectWorkspace } from './workspaces.ts'
 
 /** The workspace that was active when the user left each revision of a lab. */
-const lastWorkspaces = new Map<string, string | null>()
+const lastWorkspaces = new Map<string, WorkspaceId>()
 
 /**
  * Opens the lab that a URL specifies. Missing settings default to those of the lab's first
  * scenario. A page that embeds the lab passes `host`, and aborts it if it no longer wants the lab.
  */
 export async function openLab(address: LabUrlState, host?: AbortSignal): Promise<void> {
-  const { lab, layout, seed: _, event: __, knobs: ___, exercise, ...selection } = address
+  const {
+    lab,
+    layout,
+    seed: _,
+    event: __,
+    knobs: ___,
+    exercise,
+    workspace: linked,
+    ...selection
+  } = address
   const left = labStore.get()
-  if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.exercise)
+  if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.workspace)
   if (lab === null) {
     labRevisionStore.set({ lab, revisions: undefined })
     return labStore.set(closedLabState)
@@ -46,7 +56,7 @@ export async function openLab(address: LabUrlState, host?: AbortSignal): Promise
     contents = await getRpcClient().openLab({
       lab,
       // A link to an exercise leads to the user's answer, even if that is in an archived revision.
-      ...(exercise === undefined
+      ...((exercise ?? linked) === undefined
         ? { ...selection, upgrade: true }
         : { revision: selection.revision }),
     })
@@ -67,15 +77,19 @@ export async function openLab(address: LabUrlState, host?: AbortSignal): Promise
   // Read never shows the answer to an exercise.
   const isInRead = labLayoutStore.get().layout === 'read'
   const lastWorkspace =
-    address.variant || isInRead ? null : lastWorkspaces.get(getLabRevisionKey(lab))
+    address.variant || isInRead ? undefined : lastWorkspaces.get(getLabRevisionKey(lab))
   const named = findExercise(contents.summary.description?.exercises ?? [], exercise)
-  const workspace = selectWorkspace(contents, named?.id ?? exercise ?? lastWorkspace)
+  const answer =
+    exercise === undefined
+      ? undefined
+      : formatWorkspaceId({ kind: 'exercise', exercise: named?.id ?? exercise })
+  const workspace = selectWorkspace(contents, answer ?? linked ?? lastWorkspace)
   const scenario = resetSettingsForLab(contents.summary.description, {
     ...address,
-    exercise: workspace.exercise ?? undefined,
+    exercise: getAnsweredExercise(workspace) ?? undefined,
   })
   if (contents.summary.own) customLabDefinitionStore.set({ lab, files: contents.definition })
-  const edited = workspace.exercise !== null || Object.keys(contents.edits).length > 0
+  const edited = !isVariantWorkspace(workspace.workspace) || Object.keys(workspace.edits).length > 0
   const defaultVariant = edited ? userVariant : (scenario?.variant ?? patternVariantName)
   const requested = address.variant ?? defaultVariant
   const { fallbackVariant, getDefaultFile } = getWorkspace({ ...workspace, variant: requested })
@@ -117,11 +131,16 @@ function showRevision(lab: string, { revisions }: LabContents): void {
 
 /** Records the loaded texts as the versions that later edits start from. */
 function acceptAsBase(lab: string, contents: LabContents): void {
-  for (const workspace of [
-    null,
-    ...Object.keys(contents.variantEdits ?? {}),
-    ...(contents.exerciseCode ?? []).map((code) => code.exercise),
-  ]) {
+  const workspaces = new Set([
+    ...(Object.keys(contents.workspaces) as WorkspaceId[]),
+    ...Object.keys(contents.variants).map((variant) =>
+      formatWorkspaceId({ kind: 'variant', variant }),
+    ),
+    ...(contents.exerciseCode ?? []).map(({ exercise }) =>
+      formatWorkspaceId({ kind: 'exercise', exercise }),
+    ),
+  ])
+  for (const workspace of workspaces) {
     const { contents: shown, edits } = selectWorkspace(contents, workspace)
     for (const file of listCodeFiles(shown, edits, userVariant))
       codeDrafts.accept(getFileDraftKey(lab, file, workspace), edits[file])

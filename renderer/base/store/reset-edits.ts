@@ -23,7 +23,7 @@ import { getWorkspaceEdits, withWorkspaceEdits } from './workspaces.ts'
 export async function resetUserEdits(file?: string): Promise<void> {
   const before = labStore.get()
   if (!isLabOpen(before)) return
-  const { contents, edits, exercise } = before
+  const { contents, edits, workspace } = before
   const { address, describeReset } = getWorkspace(before)
   await flushPendingCodeEdits()
   await codeDrafts.settled()
@@ -31,7 +31,7 @@ export async function resetUserEdits(file?: string): Promise<void> {
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? address : { ...address, file }
-  const getKey = (name: string) => getFileDraftKey(address.lab, name, exercise)
+  const getKey = (name: string) => getFileDraftKey(address.lab, name, workspace)
   // A text that could not be saved, such as one that is too long, exists only in this window.
   const unsaved = Object.entries(edits).filter(
     ([name]) => name === (file ?? name) && codeDrafts.hasUnsent(getKey(name)),
@@ -43,13 +43,13 @@ export async function resetUserEdits(file?: string): Promise<void> {
   const state = labStore.get()
   if (state.id !== before.id) return
   const remaining = Object.fromEntries(
-    Object.entries(getWorkspaceEdits(state, exercise)).filter(
+    Object.entries(getWorkspaceEdits(state, workspace)).filter(
       ([name]) => file !== undefined && name !== file,
     ),
   )
-  if (state.exercise !== exercise) {
+  if (state.workspace !== workspace) {
     labStore.set({
-      contents: state.contents && withWorkspaceEdits(state.contents, exercise, remaining),
+      contents: state.contents && withWorkspaceEdits(state.contents, workspace, remaining),
     })
     return
   }

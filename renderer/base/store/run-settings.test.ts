@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { closedLabState } from './lab.ts'
+import { getRunCode } from './run-code.ts'
 import {
   createRunRequest,
   getRunCacheKey,
@@ -41,15 +43,28 @@ test("prefers the user's knob value, then the scenario's, then the lab's", () =>
 
 test("includes edited files in a run request only for the user's variant", () => {
   const edits = { 'order.ts': '// mine' }
-  expect(createRunRequest('outbox', 'mine', edits, settings).code).toEqual(edits)
-  expect(createRunRequest('outbox', 'naive', edits, settings)).not.toHaveProperty('code')
+  const state = { ...closedLabState, edits }
+  expect(createRunRequest('outbox', getRunCode(state, 'mine'), settings).code).toEqual(edits)
+  expect(createRunRequest('outbox', getRunCode(state, 'naive'), settings)).not.toHaveProperty(
+    'code',
+  )
 })
 
 test('computes a cache key that ignores key order but depends on the seed and code', () => {
-  const request = createRunRequest('outbox', 'mine', { 'a.ts': '1', 'b.ts': '2' }, settings)
+  const request = createRunRequest(
+    'outbox',
+    { variant: 'mine', code: { 'a.ts': '1', 'b.ts': '2' } },
+    settings,
+  )
   const reordered = { ...settings, knobs: { mode: 'b', rate: 7 } }
   expect(
-    getRunCacheKey(createRunRequest('outbox', 'mine', { 'b.ts': '2', 'a.ts': '1' }, reordered)),
+    getRunCacheKey(
+      createRunRequest(
+        'outbox',
+        { variant: 'mine', code: { 'b.ts': '2', 'a.ts': '1' } },
+        reordered,
+      ),
+    ),
   ).toBe(getRunCacheKey(request))
   expect(getRunCacheKey({ ...request, seed: 43 })).not.toBe(getRunCacheKey(request))
   expect(getRunCacheKey({ ...request, code: { 'a.ts': '1', 'b.ts': '3' } })).not.toBe(

@@ -8,8 +8,9 @@ import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import { createStore } from '../../create-store.ts'
 import { forgetChosenSettings, recordChosenKnobValue, recordChosenSeed } from './chosen-settings.ts'
 import { getRevisionParam } from './lab-revision.ts'
+import type { RunCode } from './run-code.ts'
 import type { LabUrlState } from './url-state.ts'
-import { type FileTextsByName, patternVariantName, userVariant } from './variant-files.ts'
+import { type FileTextsByName, patternVariantName } from './variant-files.ts'
 
 export type ScenarioDescription = LabDescription['scenarios'][number]
 export type KnobDescription = LabDescription['knobs'][number]
@@ -138,18 +139,17 @@ function selectRunnableCode(files: FileTextsByName): Record<string, string> {
   return Object.fromEntries(Object.entries(files).filter(([path]) => isCode(path)))
 }
 
-/** Builds the request that runs a variant with the given settings. */
+/** Builds the request that runs a built-in variant, or the user's code, with the given settings. */
 export function createRunRequest(
   lab: string,
-  variant: string,
-  edits: FileTextsByName,
+  code: string | RunCode,
   settings: NextRunSettings,
 ): ApiParams<'startRun'> {
   const definition = customLabDefinitionStore.get()
   return {
     lab,
     ...getRevisionParam(lab),
-    variant,
+    ...(typeof code === 'string' ? { variant: code } : code),
     scenario: settings.scenario,
     seed: settings.seed,
     knobs: { ...settings.knobs },
@@ -157,9 +157,9 @@ export function createRunRequest(
     ...(settings.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
     ...(isRealTimeHost(settings.host) ? { host: settings.host } : {}),
     history: true,
-    // Runs use the code in the editor, even if it is unsaved.
-    ...(variant === userVariant ? { code: { ...edits } } : {}),
-    ...(definition.lab === lab ? { definition: selectRunnableCode(definition.files) } : {}),
+    ...(definition.lab === lab
+      ? { definition: selectRunnableCode(definition.files), isDefinitionComplete: true }
+      : {}),
   }
 }
 

@@ -1,6 +1,7 @@
 /** Sends changed code to the main process while the user types. */
 
 import type { LabContents } from '../../../app/contract/api.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { withLabFiles } from './custom-lab-files.ts'
 import { FileDraftTracker } from './file-drafts.ts'
 import { type LabState, labStore, type OpenLabState } from './lab.ts'
@@ -10,7 +11,6 @@ import { customLabDefinitionStore } from './run-settings.ts'
 import { SaveTimer } from './save-timer.ts'
 import { type FileTextsByName, listCodeFiles, userVariant } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
-import { withWorkspaceEdits } from './workspaces.ts'
 
 /** The topic of save errors, which are dismissed when a later save succeeds. */
 const saveNoticeTopic = 'save'
@@ -18,9 +18,9 @@ const saveNoticeTopic = 'save'
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
 export const codeDrafts = new FileDraftTracker()
 
-/** Identifies a file in {@link codeDrafts}. */
-export function getFileDraftKey(lab: string, file: string, exercise: string | null = null): string {
-  return JSON.stringify([getLabRevisionKey(lab), exercise, file])
+/** Identifies a file in {@link codeDrafts}. A custom lab's own files have no workspace. */
+export function getFileDraftKey(lab: string, file: string, workspace?: WorkspaceId): string {
+  return JSON.stringify([getLabRevisionKey(lab), workspace, file])
 }
 
 const saveTimer = new SaveTimer(() => void flushPendingCodeEdits())
@@ -28,25 +28,14 @@ const saveTimer = new SaveTimer(() => void flushPendingCodeEdits())
 /** Records edits of the active workspace. Returns the state that shows them. */
 export function queueEdits(state: OpenLabState, files: FileTextsByName): Partial<LabState> {
   const { address } = getWorkspace(state)
-  const { origin, challenge } = state.contents
-  const ownOrigin = address.exercise === undefined && !challenge && origin && { origin }
   for (const [file, text] of Object.entries(files)) {
-    codeDrafts.edit(getFileDraftKey(address.lab, file, address.exercise), text, (baseHash) =>
-      getRpcClient().saveFile({ ...address, ...ownOrigin, file, text, baseHash }),
+    codeDrafts.edit(getFileDraftKey(address.lab, file, address.workspace), text, (baseHash) =>
+      getRpcClient().saveFile({ ...address, file, text, baseHash }),
     )
   }
   saveTimer.start()
   const edits = { ...state.edits, ...files }
-  // A run is attributed to a further variant's workspace only if the contents list edits in it.
-  const stored = state.contents.variantEdits?.[state.exercise ?? '']
-  const isFirst = stored !== undefined && Object.keys(stored).length === 0
-  return {
-    ...(isFirst && { contents: withWorkspaceEdits(state.contents, state.exercise, edits) }),
-    edits,
-    variant: userVariant,
-    removed: null,
-    saving: 'saving',
-  }
+  return { edits, variant: userVariant, removed: null, saving: 'saving' }
 }
 
 /**
@@ -76,12 +65,12 @@ export function queueLabFiles(
  * succeed, so every later save would be reported as failed.
  */
 export function discardDraftsOfRemovedServices(): void {
-  const { contents, edits, exercise } = labStore.get()
+  const { contents, edits, workspace } = labStore.get()
   if (!contents) return
   const files = listCodeFiles(contents, edits, userVariant)
   const keys = Object.keys(edits)
     .filter((file) => !files.includes(file))
-    .map((file) => getFileDraftKey(contents.summary.id, file, exercise))
+    .map((file) => getFileDraftKey(contents.summary.id, file, workspace))
     .filter((key) => codeDrafts.hasUnsent(key))
   discardDrafts(keys)
 }

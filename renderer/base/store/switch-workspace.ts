@@ -1,25 +1,23 @@
-/** Switches the user's variant between the lab's own edits and the answers to exercises. */
+/** Switches the user's variant between workspaces. */
 import type { ApiParams } from '../../../app/contract/api.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { showVariant, updateLabFiles } from './displayed-code.ts'
 import { editorPositionStore } from './editor-position.ts'
 import { getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { dismissNoticesByTopic } from './rpc-client-and-notices.ts'
 import { getRunVariant } from './suggested-code.ts'
 import { listLabVariants, userVariant } from './variant-files.ts'
-import { exchangeWorkspace, getRunWorkspace, isWorkspaceVariant } from './workspaces.ts'
+import { exchangeWorkspace, getDefaultWorkspace } from './workspaces.ts'
 
-/**
- * Shows the answer to an exercise, or the lab's own edits for null. It has no effect if that
- * workspace is already active.
- */
-export function switchWorkspace(exercise: string | null): void {
-  const { contents, exercise: active } = labStore.get()
-  if (contents === null || exercise === active) return
+/** Shows a workspace, or the default one. It has no effect if that workspace is already active. */
+export function switchWorkspace(id: WorkspaceId = getDefaultWorkspace(labStore.get())): void {
+  const { contents, workspace } = labStore.get()
+  if (contents === null || id === workspace) return
   // The offer to undo a reset and the line to reveal belong to the previous workspace.
   dismissNoticesByTopic(labNoticeTopic)
   editorPositionStore.set({ revealRequest: null })
   updateLabFiles({
-    ...exchangeWorkspace(labStore.get(), exercise),
+    ...exchangeWorkspace(labStore.get(), id),
     variant: userVariant,
     comparedVariant: null,
     removed: null,
@@ -29,8 +27,7 @@ export function switchWorkspace(exercise: string | null): void {
 
 /** Shows the variant of a run, in the workspace that the run used. */
 export function showCodeOfRun(spec: ApiParams<'startRun'>): void {
-  if (isWorkspaceVariant(spec.variant))
-    switchWorkspace(getRunWorkspace(labStore.get().contents, spec))
+  if (spec.workspace !== undefined) switchWorkspace(spec.workspace)
   const { contents, variant } = labStore.get()
   const wanted = getRunVariant(spec)
   if (contents && variant !== wanted && listLabVariants(contents).includes(wanted))

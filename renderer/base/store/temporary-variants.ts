@@ -1,18 +1,11 @@
 /** Shows the code of a replay, a card, or a suggestion as a variant that is never saved. */
 import type { LabContents } from '../../../app/contract/api.ts'
-import { createStore } from '../../create-store.ts'
 import { replaceLabContents, showVariant } from './displayed-code.ts'
 import { labStore } from './lab.ts'
 import { lockedVariantStore } from './locked-variant.ts'
+import { replayCodeStore, replayVariantName } from './replay-code.ts'
 import { getBaseVariant, suggestedCodeStore, suggestionVariantName } from './suggested-code.ts'
 import type { FileTextsByName } from './variant-files.ts'
-
-export const replayVariantName = 'replay'
-
-/** The replay's lab, base variant, and code. Null if no replay code is displayed. */
-export const replayCodeStore = createStore<{
-  replayCode: { readonly lab: string; readonly base: string; readonly code: FileTextsByName } | null
-}>({ replayCode: null })
 
 /**
  * Returns the lab with `code` as the variant `name`, or without that variant if `code` is empty.

@@ -2,6 +2,9 @@
  * Parses and formats the state in the URL hash, such as `#circuit-breaker?variant=naive&event=318`.
  */
 
+import { getStoredWorkspaceId } from '../../../app/contract/released-workspace-names.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
+import { isWorkspaceId, parseWorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { type LabLayoutId, labLayoutIds } from './lab-layout.ts'
 import { findMainPage } from './main-pages.ts'
 
@@ -12,6 +15,8 @@ export interface LabUrlState {
   revision?: number | 'current'
   /** The exercise whose answer the user is editing. */
   exercise?: string
+  /** The edits of a variant or an experiment, unless they are the default workspace. */
+  workspace?: WorkspaceId
   variant?: string
   scenario?: string
   seed?: number
@@ -35,7 +40,12 @@ export function parseLabUrlHash(hash: string): LabUrlState {
   if (revision === 'current') address.revision = revision
   else if (/^[1-9]\d{0,3}$/.test(revision)) address.revision = Number(revision)
   const exercise = params.get('exercise')
-  if (exercise) address.exercise = exercise
+  const workspace = exercise ? getStoredWorkspaceId(exercise) : params.get('workspace')
+  if (isWorkspaceId(workspace)) {
+    const subject = parseWorkspaceId(workspace)
+    if (subject.kind === 'exercise') address.exercise = subject.exercise
+    else address.workspace = workspace
+  }
   const variant = params.get('variant')
   if (variant && /^[a-z0-9][a-z0-9-]*$/.test(variant)) address.variant = variant
   const scenario = params.get('scenario')
@@ -56,6 +66,7 @@ export function formatLabUrlHash(address: LabUrlState): string {
   if (address.layout) query.set('layout', address.layout)
   if (address.revision) query.set('revision', String(address.revision))
   if (address.exercise) query.set('exercise', address.exercise)
+  if (address.workspace) query.set('workspace', address.workspace)
   if (address.variant) query.set('variant', address.variant)
   if (address.scenario) query.set('scenario', address.scenario)
   if (address.seed !== undefined) query.set('seed', String(address.seed))

@@ -8,7 +8,7 @@ const shipped = {
   summary: { id: 'outbox', title: 'Outbox', own: false, description: null },
   variants: { pattern: services },
   definition: { 'lab.ts': 'lab' },
-  edits: { 'order.ts': 'edited' },
+  workspaces: { 'variant:pattern': { 'order.ts': 'edited' } },
   exerciseCode: [
     { exercise: 'once', variant: 'pattern', editable: ['relay.ts'], start: {}, edits: {} },
   ],
@@ -26,7 +26,10 @@ const labs = {
 
 function open(lab: keyof typeof labs, variant: string, exercise: string | null = null) {
   const contents = labs[lab] as unknown as LabContents
-  return getWorkspace({ ...selectWorkspace(contents, exercise), variant })
+  return getWorkspace({
+    ...selectWorkspace(contents, exercise ? `exercise:${exercise}` : undefined),
+    variant,
+  })
 }
 
 test.each([
@@ -48,7 +51,7 @@ test('typing changes the files of a custom lab, except in the edits and in an an
   expect(open('custom', 'mine').findLabPath('order.ts')).toBeUndefined()
   const answer = open('custom', 'mine', 'once')
   expect(answer.findLabPath('relay.ts')).toBeUndefined()
-  expect(answer.address).toEqual({ lab: 'outbox', exercise: 'once' })
+  expect(answer.address).toEqual({ lab: 'outbox', workspace: 'exercise:once' })
 })
 
 test('a design is always stored completely', () => {

@@ -1,6 +1,7 @@
 /** Defines how each kind of workspace is displayed, edited, and saved. */
 import type { LabContents, LabSummary } from '../../../app/contract/api.ts'
 import type { ExerciseCode } from '../../../app/contract/exercises.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { t } from '../i18n/translate.ts'
 import { findCustomLabPath, getVariantFolder } from './custom-lab-files.ts'
 import { getRevisionParam } from './lab-revision.ts'
@@ -15,7 +16,7 @@ import {
 import {
   findExerciseCode,
   findFreeWorkspace,
-  getWorkspaceParam,
+  getAnsweredExercise,
   type WorkspaceState,
 } from './workspaces.ts'
 
@@ -23,7 +24,7 @@ import {
 export interface Workspace {
   readonly kind: 'shipped' | 'archived' | 'custom' | 'design' | 'answer'
   /** The parameters that make a save or a reset apply to this workspace. */
-  readonly address: { lab: string; revision?: number; exercise?: string }
+  readonly address: { lab: string; revision?: number; workspace: WorkspaceId }
   /** The variant to open if the requested one does not exist. */
   readonly fallbackVariant: string
   /** Whether typing changes the lab's own files instead of the variant `mine`. */
@@ -51,7 +52,7 @@ export interface Workspace {
 type DisplayedCode = WorkspaceState & { contents: LabContents; variant: string }
 
 export function getWorkspace(state: DisplayedCode): Workspace {
-  const answer = findExerciseCode(state.contents, state.exercise)
+  const answer = findExerciseCode(state.contents, getAnsweredExercise(state))
   const lab = getLabWorkspace(state)
   return answer === undefined ? lab : createAnswerWorkspace(state, lab, answer)
 }
@@ -65,12 +66,12 @@ function getLabWorkspace(state: DisplayedCode): Workspace {
 
 /** The other kinds start from this one and replace what differs. */
 function createShippedWorkspace(state: DisplayedCode): Workspace {
-  const { contents, exercise, variant } = state
+  const { contents, workspace, variant } = state
   const lab = contents.summary.id
   const hasEdits = findFreeWorkspace(state, variant) === undefined
   return {
     kind: 'shipped',
-    address: { lab, ...getRevisionParam(lab), ...getWorkspaceParam(exercise) },
+    address: { lab, ...getRevisionParam(lab), workspace },
     fallbackVariant: patternVariantName,
     editsLabDirectly: false,
     variantsShareFiles: false,
@@ -144,14 +145,13 @@ function createDesignWorkspace(state: DisplayedCode): Workspace {
 function createAnswerWorkspace(
   { contents, variant }: DisplayedCode,
   lab: Workspace,
-  { exercise, editable }: ExerciseCode,
+  { editable }: ExerciseCode,
 ): Workspace {
   const isEnvironmentFile = (file: string) =>
     !editable.includes(file) && contents.variants[startingCodeVariant]?.[file] !== undefined
   return {
     ...lab,
     kind: 'answer',
-    address: { ...lab.address, exercise },
     editsLabDirectly: false,
     startsFromDisplayedVariant: false,
     getDefaultFile: () => editable[0] ?? lab.getDefaultFile(),

@@ -98,7 +98,7 @@ class Fixture {
   }
   /** Starts and completes a run, which becomes the current run. */
   async show(request: ApiParams<'startRun'>, traceText: string): Promise<void> {
-    void this.runs.start(request)
+    this.runs.start(request)
     await this.end(this.started.length, traceText)
   }
 }
@@ -141,7 +141,7 @@ test('follows the current run and reports when both runs would be identical', as
   await fixture.show(createRequest('naive'), naive)
   fixture.comparison.choose({ kind: 'variant', variant: 'pattern' })
   await fixture.end(2, pattern)
-  void fixture.runs.start(createRequest('naive', 2))
+  fixture.runs.start(createRequest('naive', 2))
   expect(fixture.state).toMatchObject({ phase: 'waiting', diff: null })
   await fixture.end(3, naive)
   expect(fixture.state.phase).toBe('running')
@@ -157,7 +157,12 @@ test('uses the user’s code as it is at the time of selection', async () => {
   await fixture.show(createRequest('pattern'), pattern)
   fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
   await fixture.end(2, naive)
-  expect(fixture.started[1]).toEqual({ ...createRequest('mine'), code: { 'order.ts': 'one' } })
+  expect(fixture.started[1]).toEqual({
+    ...createRequest('mine'),
+    workspace: 'variant:pattern',
+    base: 'pattern',
+    code: { 'order.ts': 'one' },
+  })
   fixture.edits = { 'order.ts': 'two' }
   fixture.comparison.choose({ kind: 'variant', variant: 'mine' })
   await fixture.end(3, naive)

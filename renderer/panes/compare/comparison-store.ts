@@ -9,9 +9,10 @@ import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { getRunCode, replaceRunCode } from '../../base/store/run-code.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
-import { getExerciseRunFields, getExerciseWorkspace } from '../../base/store/workspaces.ts'
+import { findExerciseCode } from '../../base/store/workspaces.ts'
 import { createStore, type Store } from '../../create-store.ts'
 import {
   browserFrameScheduler,
@@ -163,7 +164,7 @@ export class RunComparisonStore {
   #startOtherRun(request: ApiParams<'startRun'>): void {
     this.#pendingRequest = request
     this.store.set({ phase: 'running', ...emptyResult })
-    void this.#ports.other.start(request)
+    this.#ports.other.start(request)
   }
 
   #getCurrentRun(): ComparableRun | null {
@@ -269,13 +270,12 @@ export function replaceRunVariant(
   variant: string,
   edits: FileTextsByName,
 ): ApiParams<'startRun'> {
-  const { code: _, base: __, ...schedule } = spec
-  const state = labStore.get()
-  const request = { ...schedule, variant }
-  if (variant !== userVariant) return { ...request, ...getExerciseRunFields(state, variant) }
-  // The exercise selects the workspace of the user's variant, which must be the active one.
-  if (getExerciseWorkspace(state.contents, spec.exercise) !== null) delete request.exercise
-  return { ...request, code: { ...edits }, ...getExerciseRunFields(state, variant) }
+  const state = { ...labStore.get(), edits }
+  const request = { ...spec }
+  // The user's variant is the active workspace, which can belong to another exercise.
+  if (variant === userVariant && findExerciseCode(state.contents, spec.exercise))
+    delete request.exercise
+  return replaceRunCode(request, getRunCode(state, variant))
 }
 
 export const runComparison = new RunComparisonStore({

@@ -228,8 +228,8 @@ function showFootnoteForLine(source: string, line: number): void {
 function getReadOnlyReason(definition: boolean, variant: string, file: string): string {
   if (isCodeLocked(labStore.get())) return t('consent.readOnly')
   if (definition) return t('editor.definitionReadOnly')
-  const { contents, exercise } = labStore.get()
-  const editable = findExerciseCode(contents, exercise)?.editable.join(', ')
+  const state = labStore.get()
+  const editable = findExerciseCode(state.contents, getAnsweredExercise(state))?.editable.join(', ')
   if (editable === undefined)
     return t('editor.originalReadOnly', { variant: getVariantLabel(variant) })
   return variant === userVariant

@@ -8,6 +8,7 @@ import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
 import { defaultModuleFolder, parseModulePath } from '../../base/store/module-path.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
+import { getAnsweredExercise } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import './new-file-dialog.css'
 
@@ -25,7 +26,7 @@ function NewFileForm({ onClose }: { onClose: () => void }) {
   const hintId = useId()
   const file = parseModulePath(input)
   const isTaken = useStore(labStore, (state) => file !== null && isModuleNameTaken(state, file))
-  const isAnswer = useStore(labStore, ({ exercise }) => exercise !== null)
+  const isAnswer = useStore(labStore, (state) => getAnsweredExercise(state) !== null)
   const isInLab = useStore(
     labStore,
     (state) => isLabOpen(state) && getWorkspace(state).editsLabDirectly,

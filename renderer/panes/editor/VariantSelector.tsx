@@ -1,4 +1,5 @@
 import type { LabContents } from '../../../app/contract/api.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../../base/controls/Menu.tsx'
@@ -23,7 +24,7 @@ export function VariantOptions({ hasDescriptions = false }: { hasDescriptions?: 
   if (state.contents === null) return null
   const builtIn = listLabVariants(state.contents).filter((name) => name !== userVariant)
   const workspaces = listOpenableWorkspaces(state)
-  const getValue = (id: string | null) => (id === state.exercise ? userVariant : `/${id}`)
+  const getValue = (id: WorkspaceId) => (id === state.workspace ? userVariant : `/${id}`)
   const isAnswer = getAnsweredExercise(state) !== null
   const origins = workspaces.map((id) => {
     const hasEdits = Object.keys(getWorkspaceEdits(state, id)).length > 0
@@ -55,7 +56,7 @@ export function VariantOptions({ hasDescriptions = false }: { hasDescriptions?: 
     }),
   ]
   const select = (value: string): void => {
-    const id = workspaces.find((item) => item !== state.exercise && getValue(item) === value)
+    const id = workspaces.find((item) => item !== state.workspace && getValue(item) === value)
     if (id === undefined) showVariant(value)
     else switchWorkspace(id)
   }

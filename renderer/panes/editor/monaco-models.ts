@@ -55,7 +55,7 @@ export interface FileRevision {
 export function getEditorModel({ variant, file, text, revision }: FileRevision): Model {
   const key = getKey(variant, file)
   const entry = models.get(key)
-  const workspace = variant === 'mine' ? labStore.get().exercise : null
+  const workspace = variant === 'mine' ? labStore.get().workspace : null
   if (entry) {
     // Undo must not bring the edits of one variant into those of another.
     if (entry.workspace !== workspace) entry.model.setValue(text)
@@ -99,7 +99,7 @@ export function setEditorModelRevision(variant: string, file: string, revision: 
   const entry = models.get(getKey(variant, file))
   if (!entry) return
   entry.revision = revision
-  if (variant === 'mine') entry.workspace = labStore.get().exercise
+  if (variant === 'mine') entry.workspace = labStore.get().workspace
 }
 
 /** Replaces the text as one undoable edit. Does nothing if the text is unchanged. */

@@ -80,7 +80,7 @@ async function drawLink(
   const target = link.run && resolveRunReference(link.run, lab)
   if (target === null || typeof target === 'string') return null
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
-  void store.start(createRunRequest(lab.id, target.variant, {}, settings))
+  store.start(createRunRequest(lab.id, target.variant, settings))
   const { reader, result, views } = await waitForRun(signal)
   store.clear()
   if (signal.aborted || result === null || result.error !== null) return null

@@ -16,10 +16,11 @@ import { isRealTimeHost, type RunResult } from '../../../app/model/protocol/run-
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { getRunOrigin } from '../../base/store/run-code.ts'
 import { createRunRequest, getRunCacheKey } from '../../base/store/run-settings.ts'
 import { getRunVariant } from '../../base/store/suggested-code.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
-import { findExerciseCode, getRunOrigin } from '../../base/store/workspaces.ts'
+import { findExerciseCode } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
@@ -95,7 +96,7 @@ export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRunRefe
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
   const getKey = (request: QueryableRun['spec']): string =>
     getRunCacheKey({ ...request, knobs: omitDefaultKnobs(request.scenario, request.knobs) })
-  return getKey(spec) === getKey(createRunRequest(spec.lab, target.variant, {}, settings))
+  return getKey(spec) === getKey(createRunRequest(spec.lab, target.variant, settings))
 }
 
 export function hasLessonKnobs({ spec }: QueryableRun, target: ResolvedRunReference): boolean {
@@ -134,8 +135,7 @@ export function getFinishedSimulatedRun(state: RunState): QueryableRun | null {
   const cached = runCache.get(result)
   if (cached !== undefined) return cached
   const { contents } = labStore.get()
-  const isUserCode = spec.variant === userVariant && contents !== null
-  const base = isUserCode ? getRunOrigin(contents, spec) : spec.variant
+  const base = getRunOrigin(spec)
   // An exercise's own code is not a variation of any run in the lesson.
   const origin = spec.code && findExerciseCode(contents, spec.exercise) ? userVariant : base
   const created = { spec, result, origin, trace: reader, query: createCachedQuery(run) }

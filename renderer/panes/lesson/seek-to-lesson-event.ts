@@ -40,7 +40,7 @@ export function withLessonRun(
   action: (run: QueryableRun) => void,
 ): Promise<void> {
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
-  const spec = createRunRequest(lab.id, target.variant, {}, settings)
+  const spec = createRunRequest(lab.id, target.variant, settings)
   return withDisplayedRun(spec, () => getMatchingRun(runStore.state, target, lab.id), action)
 }
 

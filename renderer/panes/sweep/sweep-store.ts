@@ -171,24 +171,17 @@ export function openSweepViolation(
 ): void {
   const { request } = sweepStore.get()
   if (request === null) return
-  const { lab, revision, variant, base, exercise, scenario, knobs, code } = request
+  const { mode, seeds, bound, delayMs, max, services, crashes, ...run } = request
   const faults = [...request.faults, ...finding.faults]
-  const withoutScenarioFaults = request.mode !== 'seeds' || request.withoutScenarioFaults === true
+  const withoutScenarioFaults = mode !== 'seeds' || request.withoutScenarioFaults === true
   const { seed } = finding
   windowViewStore.set({ dialog: null })
   const spec: ApiParams<'startRun'> = {
-    lab,
-    variant,
-    scenario,
+    ...run,
     seed,
-    knobs,
     faults,
     history: true,
     ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
-    ...(revision === undefined ? {} : { revision }),
-    ...(base === undefined ? {} : { base }),
-    ...(exercise === undefined ? {} : { exercise }),
-    ...(code === undefined ? {} : { code }),
   }
   showLabLayout('explore')
   if (finding.check !== undefined) showFailure(finding.check)

@@ -51,7 +51,7 @@ export async function crashAt(event: number, origin: number, effects: RouteEffec
     parent: parent.id,
     event,
     change: formatFaultDescription(fault),
-  })
+  }).started
   if (!crashes.get(spec)!.wasSelected) selectEvent(event, origin)
 }
 

@@ -26,7 +26,7 @@ export function ParameterResult({
   const target = resolveLessonRun(note.links[0]!.run, contents?.summary.description ?? null)
   const settings = target && { ...target, faults: [], withoutScenarioFaults: false }
   const original =
-    settings && findCachedRun(createRunRequest(note.lesson!.lab, settings.variant, {}, settings))
+    settings && findCachedRun(createRunRequest(note.lesson!.lab, settings.variant, settings))
   const lead = useMemo(() => {
     if (!original || !edited) return null
     const toRun = ({ indexes, result }: RunRecord) => ({ trace: indexes.trace, result })

@@ -1,11 +1,10 @@
-/** Applies a fault from the map or the figure, runs it immediately, and undoes it in one step. */
-import type { ApiParams } from '../../../app/contract/api.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labNoticeTopic } from '../../base/store/lab.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
 import { useStore } from '../../create-store.ts'
+import type { RunHandle } from '../../workspace/current-run/run-handle.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { formatFaultDescription } from '../../workspace/run-settings/fault-descriptions.ts'
@@ -42,11 +41,11 @@ export function injectFault(
   const spec = getNextRunRequest()!
   const change = faults.map(formatFaultDescription).join('; ')
   const event = parent.indexes.trace.rowAt(atUs - 1)
-  const started =
+  const handle =
     getRunCacheKey(before) === getRunCacheKey(parent.spec)
       ? finishedRunCache.start(spec, { parent: parent.id, event, change })
       : runStore.start(spec)
-  void started.then(() => seekWhenRecorded(spec, Math.max(atUs, figureUs ?? 0)))
+  void seekWhenRecorded(handle, Math.max(atUs, figureUs ?? 0))
   // A figure shows the fault and an Undo button itself, and a notice would cover its scrubber.
   if (figureUs !== null) return
   showNotice(t('mapFaults.injected', { change }), {
@@ -60,15 +59,17 @@ export function injectFault(
 }
 
 /** Moves the playhead to a time as soon as the run has passed it. */
-function seekWhenRecorded(spec: ApiParams<'startRun'>, atUs: number): void {
+async function seekWhenRecorded({ started, ended }: RunHandle, atUs: number): Promise<void> {
+  await started
   const unsubscribe = runStore.subscribe(() => {
-    const { spec: current, phase, isWaiting, reader } = runStore.state
-    if (current !== spec) return unsubscribe()
-    if (isWaiting || reader.count === 0) return
+    const { phase, isWaiting, refused, reader } = runStore.state
+    if (isWaiting || refused || reader.count === 0) return
     if (phase === 'running' && reader.time(reader.count) <= atUs) return
     unsubscribe()
     seekWithinRun(atUs)
   })
+  await ended
+  unsubscribe()
 }
 
 function seekWithinRun(atUs: number): void {
@@ -111,5 +112,5 @@ function showRunForSettings(): void {
   if (cached) {
     finishedRunCache.show(cached.id, 0)
     seekWithinRun(nowUs)
-  } else void runStore.start(spec).then(() => seekWhenRecorded(spec, nowUs))
+  } else void seekWhenRecorded(runStore.start(spec), nowUs)
 }

@@ -61,7 +61,7 @@ function playOnlyInView(store: RunStore, element: Element): () => void {
 export function DemoFigure({ lab }: { lab: string }) {
   const [store] = useState(createDemoStore)
   useEffect(() => {
-    void store.start(createRunRequest(lab, demoRun.variant, {}, settings))
+    store.start(createRunRequest(lab, demoRun.variant, settings))
     return () => store.clear()
   }, [store, lab])
   const figure = useRef<HTMLElement>(null)

@@ -17,8 +17,8 @@ import { t } from '../../base/i18n/translate.ts'
 import type { Suggestion } from '../../base/store/code-tab.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
+import { getRunOrigin } from '../../base/store/run-code.ts'
 import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
-import { getRunOrigin } from '../../base/store/workspaces.ts'
 import { PrintedOutput } from '../../panes/editor/PrintedOutput.tsx'
 import { ChartChoiceContext } from '../../panes/instruments/charts/chart-choice.ts'
 import { MarkdownText } from '../../panes/lesson/MarkdownBlocks.tsx'
@@ -62,7 +62,7 @@ export function EditOutcome(props: OutcomeProps) {
   const isRefused = useRun((run) => run.refused !== null)
   const spec = useRun((run) => run.spec)
   const comparison = isRefused ? null : props.comparison
-  const original = spec && state.contents.variants[getRunOrigin(state.contents, spec)]
+  const original = spec && state.contents.variants[getRunOrigin(spec)]
   const files = Object.keys(spec?.code ?? {}).filter(
     (file) => spec!.code![file] !== original?.[file],
   )

@@ -54,7 +54,7 @@ export function takeOverFromText(): void {
   const { interval } = runStore.state
   if (interval !== null) seekFigure(runStore, interval.untilUs / 1_000)
   exitLessonFollowMode()
-  if (getAnsweredExercise(labStore.get()) !== null) switchWorkspace(null)
+  if (getAnsweredExercise(labStore.get()) !== null) switchWorkspace()
 }
 
 /**

@@ -28,7 +28,7 @@ export function useFigureFollowsLesson(): void {
     // Scrolling must not take away the code that the learner is changing.
     const isReading = () => !isCodeTabShown()
     if (labStore.get().contents !== null && isReading()) {
-      switchWorkspace(null)
+      switchWorkspace()
       returnFigureToLesson()
     }
     let previous = readingPositionStore.get()

@@ -54,15 +54,8 @@ function seekToTime(nowUs: number | null): void {
 /** Runs in the foreground, so that the user can stop the run and sees its errors. */
 export function runAtSameTime(): void {
   const restoreMoment = rememberMoment()
-  const { spec: before } = runStore.state
-  startNextRun()
-  const { spec } = runStore.state
-  if (spec === before) return
-  const unsubscribe = runStore.subscribe(() => {
-    const { phase, spec: current } = runStore.state
-    if (current === spec && (phase === 'starting' || phase === 'running')) return
-    unsubscribe()
-    if (current === spec && phase === 'done') restoreMoment()
+  void startNextRun()?.ended.then((outcome) => {
+    if (outcome.status === 'finished' && outcome.run.phase === 'done') restoreMoment()
   })
 }
 

@@ -43,9 +43,7 @@ async function showSuggestedMoment({ at }: Suggestion): Promise<boolean> {
     host: 'simulation',
   })
   const [{ spec }, { suggestion }] = [runStore.state, codeTabStore.get()]
-  const record = await getOrExecuteRun(
-    createRunRequest(lab.id, variant, {}, runSettingsStore.get()),
-  )
+  const record = await getOrExecuteRun(createRunRequest(lab.id, variant, runSettingsStore.get()))
   const isWanted = runStore.state.spec === spec && codeTabStore.get().suggestion === suggestion
   if (record === null || !isWanted) return false
   const { trace } = record.indexes

@@ -8,8 +8,8 @@ import {
   type OutcomeChanges,
 } from '../../../app/analysis/compare/outcome-changes.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
+import { getRunOrigin } from '../../base/store/run-code.ts'
 import { createRunRequest } from '../../base/store/run-settings.ts'
-import { getRunOrigin } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { findCachedRun, getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache, type RunRecord } from '../../workspace/run-history/finished-runs.ts'
@@ -34,7 +34,7 @@ export function useEditComparison(
   const request = useMemo(() => {
     if (edited === undefined) return undefined
     const settings = { withoutScenarioFaults: false, ...edited.spec }
-    return createRunRequest(settings.lab, getRunOrigin(contents, edited.spec), {}, settings)
+    return createRunRequest(settings.lab, getRunOrigin(edited.spec), settings)
   }, [contents, edited])
   useEffect(() => void (request && getOrExecuteRun(request)), [request])
   const original = request && findCachedRun(request)

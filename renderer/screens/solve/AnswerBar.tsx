@@ -6,7 +6,7 @@ import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
-import { findExerciseCode } from '../../base/store/workspaces.ts'
+import { findExerciseCode, getAnsweredExercise } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { leaveExerciseAnswer } from '../../workspace/run-settings/start-and-stop-run.ts'
 import { showExercise } from './selected-exercise.ts'
@@ -16,7 +16,8 @@ import './answer-bar.css'
 export function AnswerBar() {
   const state = useStore(labStore, (all) => all)
   const isInExplore = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
-  const { contents, exercise } = state
+  const { contents } = state
+  const exercise = getAnsweredExercise(state)
   const code = findExerciseCode(contents, exercise)
   if (code === undefined || !isInExplore) return null
   const { title = code.exercise } =

@@ -7,11 +7,12 @@ import { findExercise } from '../../../app/simulation/exercise/exercise-task.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import type { RunCode } from '../../base/store/run-code.ts'
+import { createRunRequest } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
 import {
   findExerciseCode,
-  getAnswerRunFields,
   getExerciseWorkspace,
   getWorkspaceEdits,
   type WorkspaceState,
@@ -96,7 +97,7 @@ function subscribeToGrading(): void {
 
 /** Returns the edits that are graded for an exercise, whichever workspace is active. */
 export function getGradedEdits(state: WorkspaceState, exercise: string): FileTextsByName {
-  return getWorkspaceEdits(state, getExerciseWorkspace(state.contents, exercise))
+  return getWorkspaceEdits(state, getExerciseWorkspace(state, exercise))
 }
 
 /** Grades the user's current files on `seeds` seeds, or on a small default number. */
@@ -122,6 +123,7 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
     const { run } = await getRpcClient().judgeExercise({
       lab,
       exercise,
+      workspace: getExerciseWorkspace(labStore.get(), exercise),
       code: { ...code },
       ...getRevisionParam(lab),
       ...(seeds === undefined ? {} : { seeds }),
@@ -157,23 +159,16 @@ function getFailedRunRequest({
   verdict,
 }: GradingAttempt): ApiParams<'startRun'> | null {
   if (!verdict?.failed) return null
-  const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
-  const exerciseCode = findExerciseCode(labStore.get().contents, exercise)
-  return {
-    lab,
-    exercise,
+  const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = verdict.failed
+  const state = labStore.get()
+  const submitted: RunCode = {
     variant: userVariant,
+    workspace: getExerciseWorkspace(state, exercise),
+    exercise,
     base: verdict.variant,
-    code: { ...code },
-    ...(exerciseCode && getAnswerRunFields(exerciseCode, code)),
-    ...getRevisionParam(lab),
-    scenario,
-    seed,
-    knobs: { ...knobs },
-    faults: [...faults],
-    history: true,
-    ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
+    code: { ...findExerciseCode(state.contents, exercise)?.start, ...code },
   }
+  return createRunRequest(lab, submitted, { scenario, seed, knobs, faults, withoutScenarioFaults })
 }
 
 /** Returns whether a request repeats the failed run of an attempt. */
@@ -189,9 +184,13 @@ export function isFailedRunOf(
 }
 
 function isAnswerOpen({ lab, revision, exercise }: GradingAttempt): boolean {
-  const { id, contents, variant, exercise: workspace } = labStore.get()
+  const { id, variant, workspace } = labStore.get()
   const isOpen = id === lab && getRevisionParam(lab).revision === revision
-  return isOpen && variant === userVariant && workspace === getExerciseWorkspace(contents, exercise)
+  return (
+    isOpen &&
+    variant === userVariant &&
+    workspace === getExerciseWorkspace(labStore.get(), exercise)
+  )
 }
 
 /** Displays the failed run of an attempt, and returns its request. */
@@ -201,7 +200,7 @@ export function startFailedRun(attempt: GradingAttempt): ApiParams<'startRun'> |
   const isComplete =
     phase !== 'failed' || (!!result?.fingerprint && result.error?.code !== 'stopped')
   if (isComplete && isFailedRunOf(attempt, displayed)) return displayed
-  if (spec !== null) void startRunWithSettings(spec)
+  if (spec !== null) startRunWithSettings(spec)
   return spec
 }
 
@@ -229,9 +228,9 @@ function startAbortedRun(attempt: GradingAttempt): void {
 function replaceEarlierRun({ lab, exercise }: GradingAttempt): void {
   const { spec } = runStore.state
   if (spec?.lab !== lab || spec.exercise !== exercise) return
-  const { contents, exercise: workspace } = labStore.get()
+  const { contents, workspace } = labStore.get()
   const found = findExercise(contents?.summary.description?.exercises ?? [], exercise)
   runStore.clear()
-  if (found && workspace === getExerciseWorkspace(contents, exercise))
+  if (found && workspace === getExerciseWorkspace(labStore.get(), exercise))
     startPresetRun({ ...found, variant: userVariant })
 }

@@ -25,7 +25,7 @@ export function showExercise(id: string): void {
   const { contents } = labStore.get()
   if (contents === null) return
   rememberExercise(contents.summary.id, id)
-  switchWorkspace(getExerciseWorkspace(contents, id))
+  switchWorkspace(getExerciseWorkspace(labStore.get(), id))
   showLabLayout('solve')
   showWindowView('note')
 }

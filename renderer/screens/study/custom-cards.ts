@@ -58,6 +58,7 @@ function createDraft(check: CheckResult): StudyCard {
     seed,
     history: _,
     host: __,
+    workspace: ___,
     ...rest
   } = spec
   const title = findOpenLabScenario(scenario)?.title ?? scenario

@@ -102,7 +102,7 @@ async function openLocation(
     case 'code':
       exitLessonFollowMode()
       // Search covers the lab's own edits, but not the answers to exercises.
-      if (location.variant === userVariant) switchWorkspace(null)
+      if (location.variant === userVariant) switchWorkspace()
       revealSourceLocation({ ...location, line: findLine(location, sentence) }, true)
   }
 }

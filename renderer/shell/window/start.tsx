@@ -28,7 +28,7 @@ import { flushPendingSaves, registerSaveOnPageLeave } from '../../base/store/sav
 import { getBaseVariant } from '../../base/store/suggested-code.ts'
 import { type LabUrlState, parseLabUrlHash, resolveLabLayout } from '../../base/store/url-state.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
-import { getRunWorkspace } from '../../base/store/workspaces.ts'
+import { getAnsweredExercise, getDefaultWorkspace } from '../../base/store/workspaces.ts'
 import { applyColorScheme } from '../../base/theme/color-scheme.ts'
 import { useStore } from '../../create-store.ts'
 import { autosaveReadingPosition } from '../../panes/lesson/autosave-reading-position.ts'
@@ -210,7 +210,9 @@ function getUrlStateWithLayout(): LabUrlState | null {
 
 /** Returns null unless a lab has loaded on its own page. */
 function getUrlState(): LabUrlState | null {
-  const { id, contents, variant, exercise, isEmbedded } = labStore.get()
+  const state = labStore.get()
+  const { id, contents, variant, workspace, isEmbedded } = state
+  const exercise = getAnsweredExercise(state)
   if (!contents || isEmbedded) return null
   const { archived, revision, edited = [] } = contents.revisions ?? {}
   // Without a revision, a reload could open another one that has edits.
@@ -219,6 +221,7 @@ function getUrlState(): LabUrlState | null {
     lab: id,
     ...(isAmbiguous ? { revision } : {}),
     ...(exercise === null ? {} : { exercise }),
+    ...(exercise === null && workspace !== getDefaultWorkspace(state) ? { workspace } : {}),
   }
   // In follow mode, the reading position determines the view.
   if (lessonFollowModeStore.get().isLeading) return lab
@@ -226,8 +229,7 @@ function getUrlState(): LabUrlState | null {
   const { cursorRow, spec, phase } = runStore.state
   // The event is included only if the URL reproduces exactly this run.
   const same = spec?.lab === id && spec.variant === variant && spec.scenario === scenario
-  const isSameCode =
-    same && (variant !== userVariant || getRunWorkspace(contents, spec) === exercise)
+  const isSameCode = same && (variant !== userVariant || spec.workspace === workspace)
   const shown = isSameCode && spec.seed === seed && phase === 'done' && fitsInUrl(spec)
   return {
     ...lab,
@@ -247,5 +249,5 @@ function fitsInUrl({ knobs, faults, withoutScenarioFaults, host }: ApiParams<'st
 /** Repeats the run in the URL, which is fast, and seeks to its event. */
 function rerunAndSeek(event: number): void {
   const params = getNextRunRequest()
-  if (params) void runStore.start(params).then(() => runStore.seek(event))
+  if (params) void runStore.start(params).started.then(() => runStore.seek(event))
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { ApiResult, LabContents } from '../../../app/contract/api.ts'
 import type { CodeBackup } from '../../../app/contract/code-backups.ts'
-import { getVariantOfWorkspace } from '../../../app/contract/variant-workspaces.ts'
+import { parseStoredWorkspaceName } from '../../../app/contract/released-workspace-names.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -11,7 +11,12 @@ import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { FileDiff } from '../consent/FileDiff.tsx'
 import { formatRunTimestamp } from '../run-history/RunListColumns.tsx'
-import { codeBackupsStore, restoreCodeBackup, saveTypedCode } from './code-backups.ts'
+import {
+  codeBackupsStore,
+  getBackupWorkspace,
+  restoreCodeBackup,
+  saveTypedCode,
+} from './code-backups.ts'
 import '../consent/consent.css'
 import './code-backups.css'
 
@@ -32,7 +37,7 @@ function BackupBrowser({ contents, onClose }: { contents: LabContents; onClose: 
   const [backups, setBackups] = useState<readonly CodeBackup[]>()
   const [chosen, setChosen] = useState<CodeBackup>()
   const stage = useStore(codeBackupsStore, (state) => state.stage)
-  const exercise = useStore(labStore, (state) => state.exercise ?? undefined)
+  const workspace = useStore(labStore, (state) => state.workspace)
   useEffect(() => {
     saveTypedCode()
       .then(() => getRpcClient().listCodeBackups({ lab }))
@@ -40,7 +45,7 @@ function BackupBrowser({ contents, onClose }: { contents: LabContents; onClose: 
   }, [lab])
   if (backups === undefined) return <i className="busy-line" />
   const requested = backups.find((backup) =>
-    stage === undefined ? backup.exercise === exercise : backup.stage === stage,
+    stage === undefined ? getBackupWorkspace(backup) === workspace : backup.stage === stage,
   )
   const selected = chosen ?? requested ?? backups[0]
   const isPassMissing = stage !== undefined && requested === undefined
@@ -147,7 +152,8 @@ function describeTarget(
   const found = isDisplayed
     ? summary.description?.exercises.find(({ id }) => id === exercise)
     : undefined
-  const variant = getVariantOfWorkspace(exercise)
+  const subject = parseStoredWorkspaceName(exercise ?? '')
+  const variant = subject.kind !== 'exercise' && subject.variant
   const place = {
     answer: variant
       ? t('editor.editedVariantDescription', { variant: getVariantLabel(variant) })

@@ -1,5 +1,7 @@
 /** Opens the list of the open lab's code backups, and restores one of them. */
 import type { CodeBackup } from '../../../app/contract/code-backups.ts'
+import { getStoredWorkspaceId } from '../../../app/contract/released-workspace-names.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { updateLabFiles } from '../../base/store/displayed-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
@@ -11,6 +13,7 @@ import { codeDrafts, flushPendingCodeEdits } from '../../base/store/save-code.ts
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
+import { getDefaultWorkspace } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { switchLabRevision } from '../revisions/switch-revision.ts'
@@ -30,6 +33,12 @@ export async function saveTypedCode(): Promise<boolean> {
   return !codeDrafts.hasUnsent()
 }
 
+export function getBackupWorkspace({ exercise }: CodeBackup): WorkspaceId {
+  return exercise === undefined
+    ? getDefaultWorkspace(labStore.get())
+    : getStoredWorkspaceId(exercise)
+}
+
 /** Restores a backup and shows the restored code. `location` is the first change. */
 export async function restoreCodeBackup(
   lab: string,
@@ -45,7 +54,7 @@ export async function restoreCodeBackup(
   if (backup.target !== 'lab') {
     // The lesson would otherwise switch to the variant of its next paragraph.
     exitLessonFollowMode()
-    switchWorkspace(backup.exercise ?? null)
+    switchWorkspace(getBackupWorkspace(backup))
     updateLabFiles({ variant: userVariant, comparedVariant: null, removed: null })
     if (location !== undefined && location.file in labStore.get().edits)
       revealSourceLocation({ variant: userVariant, ...location }, true)

@@ -1,5 +1,5 @@
 import type { FileAwaitingApproval } from '../../../app/contract/consent.ts'
-import { getVariantOfWorkspace } from '../../../app/contract/variant-workspaces.ts'
+import { parseStoredWorkspaceName } from '../../../app/contract/released-workspace-names.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { groupDiffLines } from './diff-blocks.ts'
 
@@ -11,7 +11,8 @@ export function FileDiff({
   file: Pick<FileAwaitingApproval, 'file' | 'changes'> & Partial<FileAwaitingApproval>
 }) {
   const isLesson = origin === 'lab' && file.toLowerCase() === 'note.md'
-  const variant = getVariantOfWorkspace(exercise)
+  const subject = parseStoredWorkspaceName(exercise ?? '')
+  const variant = subject.kind !== 'exercise' && subject.variant
   const name =
     exercise === undefined
       ? file

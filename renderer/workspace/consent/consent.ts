@@ -7,7 +7,6 @@ import { labStore } from '../../base/store/lab.ts'
 import { getLabRevisionKey, getRevisionParam } from '../../base/store/lab-revision.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { getWorkspaceParam } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { removeCustomLab } from '../custom-labs/custom-lab-operations.ts'
@@ -121,8 +120,8 @@ function createLabRequest(
 async function discardEdits(lab: string, files: readonly FileAwaitingApproval[]): Promise<void> {
   const target = { lab, ...getRevisionParam(lab) }
   const results = await Promise.all(
-    files.map(async ({ file, exercise = null }) => {
-      const workspace = { ...target, ...getWorkspaceParam(exercise) }
+    files.map(async ({ file, exercise }) => {
+      const workspace = { ...target, ...(exercise !== undefined && { exercise }) }
       const { removed } = await getRpcClient().resetFile({ ...workspace, file })
       return Object.entries(removed).map(([file, text]) => ({ ...workspace, file, text }))
     }),

@@ -50,7 +50,7 @@ class Fixture {
     this.listeners.get(event)!(payload as never)
   }
   async begin(run: number): Promise<void> {
-    const started = this.store.start(spec)
+    const started = this.store.start(spec).started
     this.starts.shift()!(run)
     await started
   }
@@ -119,7 +119,7 @@ test('stops a cleared run and ignores its later messages', async () => {
 })
 
 test('buffers messages until the run has an ID and drops those of other runs', async () => {
-  const started = fixture.store.start(spec)
+  const started = fixture.store.start(spec).started
   for (const part of writer.parts()) fixture.send('trace', part)
   fixture.send('progress', { type: 'progress', run: 99 })
   fixture.settle()
@@ -143,9 +143,9 @@ test('keeps the latest metrics while the run is in progress', async () => {
 })
 
 test('stops the first run when a second one starts, even if its ID arrives late', async () => {
-  const first = fixture.store.start(spec)
-  const second = fixture.store.start({ ...spec })
-  const third = fixture.store.start({ ...spec })
+  const first = fixture.store.start(spec).started
+  const second = fixture.store.start({ ...spec }).started
+  const third = fixture.store.start({ ...spec }).started
   expect(fixture.starts).toHaveLength(1)
   fixture.starts[0]!(1)
   await Promise.all([first, second])
@@ -158,7 +158,7 @@ test('stops the first run when a second one starts, even if its ID arrives late'
 })
 
 test('defers a stop request until the run has an ID', async () => {
-  const started = fixture.store.start(spec)
+  const started = fixture.store.start(spec).started
   await fixture.store.stop()
   expect(fixture.stopped).toEqual([])
   fixture.starts.shift()!(7)
@@ -167,7 +167,7 @@ test('defers a stop request until the run has an ID', async () => {
 })
 
 test('reports an error message for a rejected start and for a failed run', async () => {
-  const started = fixture.store.start(spec)
+  const started = fixture.store.start(spec).started
   fixture.starts.shift()!(new Error('no such lab'))
   await started
   expect(fixture.store.state.phase).toBe('failed')

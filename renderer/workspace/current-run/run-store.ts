@@ -14,6 +14,7 @@ import { createStore, type Store } from '../../create-store.ts'
 import { RunCursorNavigator } from './cursor-navigation.ts'
 import { browserFrameScheduler } from './frame-scheduler.ts'
 import { locateFailedChecks } from './locate-failed-checks.ts'
+import { findRunOutcome, type RunHandle, type RunOutcome } from './run-handle.ts'
 import {
   createEmptyRunState,
   type FinishedRun,
@@ -63,10 +64,16 @@ export class RunStore extends RunCursorNavigator {
   #tables: TableHistory | null = null
   /** The last finished run, which is kept or restored if the new run cannot start. */
   #previousRun: RunState | null = null
+  /** The request that has no outcome yet. */
+  #awaited: { spec: ApiParams<'startRun'>; resolve(outcome: RunOutcome): void } | null = null
 
   constructor(ports: RunStoreDependencies) {
     super()
     this.#ports = ports
+    // This listener is the first, so it sees a result before another one can replace or hide it.
+    this.subscribe(() =>
+      this.#settle(this.#awaited && findRunOutcome(this.state, this.#awaited.spec)),
+    )
   }
 
   get state(): RunState {
@@ -76,16 +83,29 @@ export class RunStore extends RunCursorNavigator {
 
   /**
    * Stops the current run and starts a new one. The old run stays displayed until the new one has
-   * rows. This method never rejects; errors are reported in the state.
+   * rows. Errors are reported in the state and in the outcome.
    */
-  async start(spec: ApiParams<'startRun'>): Promise<void> {
+  start(spec: ApiParams<'startRun'>): RunHandle {
     this.pause()
     const previousRun = findLastFinishedState(this.state, spec.lab, this.#previousRun)
     this.#abandonRun()
     this.#previousRun = previousRun
     this.#listen()
     this.#targetRow = 'end'
+    const ended = new Promise<RunOutcome>((resolve) => {
+      this.#awaited = { spec, resolve }
+    })
     this.store.set(reduceRunRequested(this.state, spec))
+    return { started: this.#requestInTurn(spec), ended }
+  }
+
+  #settle(outcome: RunOutcome | null): void {
+    if (outcome === null) return
+    this.#awaited?.resolve(outcome)
+    this.#awaited = null
+  }
+
+  async #requestInTurn(spec: ApiParams<'startRun'>): Promise<void> {
     // An earlier run can be stopped only once it has an ID, and this one can then use its process.
     while (this.#pendingStart !== null) await this.#pendingStart
     if (this.state.spec !== spec) return
@@ -124,6 +144,7 @@ export class RunStore extends RunCursorNavigator {
   /** Stops the run and discards its pending messages. */
   #abandonRun(): void {
     void this.stop()
+    this.#settle({ status: 'superseded' })
     this.#previousRun = null
     this.#isStopRequested = false
     this.#pendingMessages = []

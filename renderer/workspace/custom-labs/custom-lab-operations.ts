@@ -103,6 +103,6 @@ export function openLabPath(path: string, line = 1): void {
   // A file that belongs to no variant, such as one for a deleted service, is opened by its path.
   const isCode = isServiceCode(path) && listCodeFiles(contents, {}, variant).includes(file)
   windowViewStore.set({ dialog: null })
-  switchWorkspace(null)
+  switchWorkspace()
   revealSourceLocation(isCode ? { variant, file, line } : { file: path, line }, true)
 }

@@ -1,4 +1,6 @@
 /** Applies and undoes changes to the services, modules, scenarios, and files of a custom lab. */
+
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import {
   applyFileChanges,
   diffFiles,
@@ -12,7 +14,7 @@ import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { codeDrafts, flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import type { FileTextsByName } from '../../base/store/variant-files.ts'
-import { getWorkspaceEdits } from '../../base/store/workspaces.ts'
+import { getDefaultWorkspace, getWorkspaceEdits } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 
 /** Computes a change from the files of a lab. */
@@ -21,6 +23,7 @@ export type PlanLabChange = (files: FileTextsByName) => LabChangePlan
 /** The files of the lab, and the user's edits in the variant `mine`. */
 interface LabSnapshot {
   readonly files: FileTextsByName
+  readonly workspace: WorkspaceId
   readonly edits: FileTextsByName
 }
 
@@ -35,9 +38,13 @@ export interface AppliedLabChange {
 /** The changes of this session that can be undone, oldest first. */
 export const labChangeStore = createStore<{ applied: readonly AppliedLabChange[] }>({ applied: [] })
 
-function takeSnapshot(): LabSnapshot {
+function takeSnapshot(workspace = getDefaultWorkspace(labStore.get())): LabSnapshot {
   const state = labStore.get()
-  return { files: state.contents?.definition ?? {}, edits: getWorkspaceEdits(state, null) }
+  return {
+    files: state.contents?.definition ?? {},
+    workspace,
+    edits: getWorkspaceEdits(state, workspace),
+  }
 }
 
 /** The variant `mine` is planned as if it were a folder, so that it follows the same renames. */
@@ -53,7 +60,12 @@ function planEditChanges({ files, edits }: LabSnapshot, plan: PlanLabChange): La
   )
 }
 
-async function save(lab: string, changes: LabFileChanges, edits: LabFileChanges): Promise<void> {
+async function save(
+  lab: string,
+  workspace: WorkspaceId,
+  changes: LabFileChanges,
+  edits: LabFileChanges,
+): Promise<void> {
   replaceLabFiles(changes)
   await flushPendingCodeEdits()
   await codeDrafts.settled()
@@ -61,8 +73,8 @@ async function save(lab: string, changes: LabFileChanges, edits: LabFileChanges)
   await reloadLabFiles()
   if (Object.keys(edits).length === 0) return
   for (const [file, text] of Object.entries(edits)) {
-    if (text === null) await getRpcClient().resetFile({ lab, file })
-    else await getRpcClient().saveFile({ lab, file, text })
+    if (text === null) await getRpcClient().resetFile({ lab, workspace, file })
+    else await getRpcClient().saveFile({ lab, workspace, file, text })
   }
   await reloadLabFiles()
 }
@@ -77,7 +89,7 @@ export function changeLab(message: string, planChange: PlanLabChange): void {
   labChangeStore.set(({ applied }) => ({
     applied: [...applied, { lab, message, plan, before, editChanges }],
   }))
-  save(lab, plan.changes, editChanges).catch(showError)
+  save(lab, before.workspace, plan.changes, editChanges).catch(showError)
 }
 
 /** Returns the changes that restore the affected files, or null if one has been edited since. */
@@ -92,7 +104,7 @@ function planUndo(
 
 /** Reverts a change to the open lab, unless that would overwrite later edits. */
 export function undoLabChange(change: AppliedLabChange): void {
-  const current = takeSnapshot()
+  const current = takeSnapshot(change.before.workspace)
   const files = planUndo(change.before.files, change.plan.changes, current.files)
   const edits = planUndo(change.before.edits, change.editChanges, current.edits)
   if (files === null || edits === null) {
@@ -100,5 +112,5 @@ export function undoLabChange(change: AppliedLabChange): void {
     return
   }
   labChangeStore.set(({ applied }) => ({ applied: applied.filter((other) => other !== change) }))
-  save(change.lab, files, edits).catch(showError)
+  save(change.lab, current.workspace, files, edits).catch(showError)
 }

@@ -23,6 +23,7 @@ import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { lockedVariantStore } from '../../base/store/locked-variant.ts'
 import { openLabRevision } from '../../base/store/open-lab.ts'
+import { replayCodeStore } from '../../base/store/replay-code.ts'
 import {
   dismissNoticesByTopic,
   getRpcClient,
@@ -30,10 +31,11 @@ import {
   showNotice,
 } from '../../base/store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../../base/store/run-settings.ts'
-import { replayCodeStore, showReplayCode } from '../../base/store/temporary-variants.ts'
+import { showReplayCode } from '../../base/store/temporary-variants.ts'
 import { showWindowView } from '../../base/store/window-view.ts'
 import { createStore } from '../../create-store.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
+import type { RunOutcome } from '../current-run/run-handle.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { runInBackground } from './background-run.ts'
@@ -197,33 +199,30 @@ function closeView({ lab, variant }: Replay): void {
 function start(replay: Replay, spec: ApiParams<'startRun'>, info: ReplayInfo): void {
   const { fingerprint } = replay
   const replaying = { ...info, fingerprint, verdict: null, actual: null, reason: null }
-  void runStore.start(spec)
+  const { ended } = runStore.start(spec)
   replayStore.set({ replaying, showsSideBySide: false })
-  verifyWhenDone(spec, replay, replaying)
+  void ended.then((outcome) => verifyOutcome(outcome, replay, replaying))
 }
 
-/** Verifies the run when it ends, unless another run has been shown by then. */
-function verifyWhenDone(
-  spec: ApiParams<'startRun'>,
-  replay: Replay,
-  replaying: ReplayStatus,
-): void {
-  const unsubscribe = runStore.subscribe(() => {
-    const { phase, problem, result, reader, batches, spec: shown } = runStore.state
-    if (shown !== spec || replayStore.get().replaying !== replaying) return unsubscribe()
-    if (phase === 'starting' || phase === 'running') return
-    unsubscribe()
-    const verdict =
-      result === null || result.fingerprint === ''
-        ? (problem?.message ?? t('replay.runAborted'))
-        : computeReplayVerdict(replay, replaying.expected, { ...result, batches, trace: reader })
-    const reason =
-      typeof verdict === 'string'
-        ? null
-        : explainReplayVersionDivergence(replay, replaying.expected, verdict, result?.libraries)
-    replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
-    if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
-  })
+/** Verifies a run that has ended, unless another run or replay has been shown by then. */
+function verifyOutcome(outcome: RunOutcome, replay: Replay, replaying: ReplayStatus): void {
+  if (outcome.status === 'superseded' || replayStore.get().replaying !== replaying) return
+  if (outcome.status === 'refused') {
+    replayStore.set({ replaying: { ...replaying, verdict: outcome.problem.message } })
+    return
+  }
+  const { result } = outcome
+  const { problem, reader, batches } = outcome.run
+  const verdict =
+    result.fingerprint === ''
+      ? (problem?.message ?? t('replay.runAborted'))
+      : computeReplayVerdict(replay, replaying.expected, { ...result, batches, trace: reader })
+  const reason =
+    typeof verdict === 'string'
+      ? null
+      : explainReplayVersionDivergence(replay, replaying.expected, verdict, result.libraries)
+  replayStore.set({ replaying: { ...replaying, verdict, actual: reader, reason } })
+  if (typeof verdict !== 'string' && verdict.kind === 'diverged') runStore.seek(verdict.event)
 }
 
 /** Repeats the current run and reports whether the result is identical. */

@@ -1,18 +1,15 @@
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { getWorkspaceEdits, listWorkspaces } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { switchLabRevision } from './switch-revision.ts'
 
 /** The bar that appears above the panes while they show an archived revision of a lab. */
 export function ArchivedRevisionBar() {
   const revisions = useStore(labStore, ({ contents }) => contents?.revisions)
-  const hasEdits = useStore(labStore, ({ edits, contents }) =>
-    [
-      edits,
-      ...Object.values(contents?.variantEdits ?? {}),
-      ...(contents?.exerciseCode ?? []).map((code) => code.edits),
-    ].some((files) => Object.keys(files).length > 0),
+  const hasEdits = useStore(labStore, (state) =>
+    listWorkspaces(state).some((id) => Object.keys(getWorkspaceEdits(state, id)).length > 0),
   )
   if (!revisions?.archived) return null
   const { revision, current } = revisions

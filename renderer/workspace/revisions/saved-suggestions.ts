@@ -1,6 +1,7 @@
 /** Finds suggestions that releases up to 0.6.0 saved as the learner's own edits. */
 import { hashText } from '../../../app/analysis/formats/text-hash.ts'
 import savedSuggestions from '../../../app/content/lesson/saved-suggestions.json'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { isLabOpen, labNoticeTopic, labStore, type OpenLabState } from '../../base/store/lab.ts'
@@ -8,7 +9,12 @@ import { getLabRevisionKey } from '../../base/store/lab-revision.ts'
 import { resetUserEdits } from '../../base/store/reset-edits.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
-import { getEditedVariant, getWorkspaceEdits } from '../../base/store/workspaces.ts'
+import {
+  getEditedVariant,
+  getWorkspaceEdits,
+  isVariantWorkspace,
+  listWorkspaces,
+} from '../../base/store/workspaces.ts'
 
 /** By lab, the hashes of the files that result from a released suggestion. */
 const hashes: Readonly<Record<string, string>> = savedSuggestions
@@ -19,9 +25,9 @@ const removeMarkers = (code = ''): string => code.replace(/(?<=\/\/ )(\[\d+\],? 
 /** Returns the workspace whose only change is a released suggestion, and the changed file. */
 export function findSavedSuggestion(
   state: OpenLabState,
-): { workspace: string | null; file: string } | undefined {
-  const { variants, summary, variantEdits = {} } = state.contents
-  for (const workspace of [null, ...Object.keys(variantEdits)]) {
+): { workspace: WorkspaceId; file: string } | undefined {
+  const { variants, summary } = state.contents
+  for (const workspace of listWorkspaces(state).filter(isVariantWorkspace)) {
     const original = variants[getEditedVariant(state, workspace)] ?? {}
     const [change, ...others] = Object.entries(getWorkspaceEdits(state, workspace)).filter(
       ([file, text]) => removeMarkers(text) !== removeMarkers(original[file]),

@@ -30,18 +30,10 @@ export function findCachedRun(spec: ApiParams<'startRun'>): RunRecord | undefine
   )
 }
 
-function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
-  void backgroundRunStore.start(spec)
-  return new Promise((resolve) => {
-    const unsubscribe = backgroundRunStore.subscribe(() => {
-      const { state } = backgroundRunStore
-      const isEnded = state.phase === 'done' || state.phase === 'failed'
-      if (state.spec === spec && !isEnded) return
-      unsubscribe()
-      const run = state.spec === spec ? finishedRunCache.add(state) : null
-      const outcome = [state.refused, state].find((candidate) => candidate?.spec === spec)
-      if (outcome?.problem) showNotice(outcome.problem.message)
-      resolve(run)
-    })
-  })
+async function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
+  const outcome = await backgroundRunStore.start(spec).ended
+  if (outcome.status === 'superseded') return null
+  const { problem } = outcome.status === 'finished' ? outcome.run : outcome
+  if (problem) showNotice(problem.message)
+  return outcome.status === 'finished' ? finishedRunCache.add(outcome.run) : null
 }

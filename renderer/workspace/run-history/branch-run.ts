@@ -5,10 +5,8 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import { isRealTimeHost, isRunUnrepeatable } from '../../../app/model/protocol/run-types.ts'
 import { formatCount } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { omitLaterEdits } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
@@ -59,8 +57,7 @@ export function createBranchRequest(
   parent: Pick<RunRecord, 'spec' | 'faults'>,
   faults: WhatIfOption['faults'],
 ): ApiParams<'startRun'> {
-  const request = omitLaterEdits(labStore.get(), parent.spec)
-  const { exercise: _, withoutScenarioFaults, ...spec } = request
+  const { exercise: _, withoutScenarioFaults, ...spec } = parent.spec
   const scenarioFaultCount = withoutScenarioFaults ? 0 : parent.faults.length - spec.faults.length
   const keepsScenarioFaults = parent.faults
     .slice(0, scenarioFaultCount)
@@ -79,7 +76,7 @@ export async function startBranchRun({ change, event, faults }: WhatIfOption): P
   }
   const spec = createBranchRequest(parent, faults)
   applyRunSettings(spec)
-  await finishedRunCache.start(spec, { parent: parent.id, event, change })
+  await finishedRunCache.start(spec, { parent: parent.id, event, change }).started
 }
 
 /**

@@ -3,7 +3,6 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import type { RunDoneReport, RunResult } from '../../../app/model/protocol/run-types.ts'
 import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
-import { labStore } from '../../base/store/lab.ts'
 import { RunStore } from '../current-run/run-store.ts'
 import { createBranchRequest } from './branch-run.ts'
 import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
@@ -74,7 +73,7 @@ class Harness {
     this.settle()
   }
   async run(seed: number, fingerprint = `f${seed}`): Promise<void> {
-    void this.store.start(spec(seed))
+    this.store.start(spec(seed))
     await this.end(fingerprint)
   }
 }
@@ -116,7 +115,7 @@ test('shows a stored run at a row without executing it again', async () => {
 
 test('selects no run while one is executing, and restores a removed run', async () => {
   await harness.run(1)
-  void harness.store.start(spec(2))
+  harness.store.start(spec(2))
   expect(harness.runCache.state.displayedId).toBeNull()
   await harness.end('f2')
   const restore = harness.runCache.remove(2)
@@ -234,13 +233,4 @@ test("leaves the scenario's faults implicit until one of them changes", () => {
     faults: [...added, more],
     withoutScenarioFaults: true,
   })
-})
-
-test('a branch has the code of its parent, even if another file was edited since', () => {
-  const variants = { pattern: { 'a.ts': 'shipped', 'b.ts': 'shipped', 'c.ts': 'shipped' } }
-  const contents = { summary: { id: 'outbox' }, variants } as never
-  labStore.set({ contents, edits: { 'a.ts': 'later', 'b.ts': 'later' } })
-  const parent = { ...spec(1), variant: 'mine', faults: [], code: { 'a.ts': 'earlier' } }
-  const { code } = createBranchRequest({ spec: parent, faults: [] }, [])
-  expect(code).toEqual({ 'a.ts': 'earlier', 'b.ts': 'shipped' })
 })

@@ -17,6 +17,7 @@ import { labStore } from '../../base/store/lab.ts'
 import { isRevisionDisplayed, labRevisionStore } from '../../base/store/lab-revision.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { createStore, type Store } from '../../create-store.ts'
+import type { RunHandle } from '../current-run/run-handle.ts'
 import { type FinishedRun, toFinishedRun } from '../current-run/run-state.ts'
 import { type RunStore, runStore } from '../current-run/run-store.ts'
 import { evictCachedRuns, getTraceSizeBytes, runCacheLimits } from './run-cache-eviction.ts'
@@ -128,13 +129,10 @@ export class FinishedRunCache {
   }
 
   /** Starts a branch run and seeks to its branch point. */
-  async start(
-    spec: ApiParams<'startRun'>,
-    branch: Omit<RunBranchPoint, 'divergenceRow'>,
-  ): Promise<void> {
+  start(spec: ApiParams<'startRun'>, branch: Omit<RunBranchPoint, 'divergenceRow'>): RunHandle {
     this.#pendingBranches.set(spec, { ...branch, divergenceRow: null })
-    await this.#runs.start(spec)
-    this.#runs.seek(branch.event)
+    const { started, ended } = this.#runs.start(spec)
+    return { started: started.then(() => this.#runs.seek(branch.event)), ended }
   }
 
   /**

@@ -6,6 +6,8 @@
 import { hashText } from '../../../app/analysis/formats/text-hash.ts'
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { LastLabState, SavedRunSettings } from '../../../app/contract/preferences.ts'
+import { getStoredWorkspaceId } from '../../../app/contract/released-workspace-names.ts'
+import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { type LabState, labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
@@ -20,7 +22,13 @@ import {
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import type { LabUrlState } from '../../base/store/url-state.ts'
 import { listLabVariants, userVariant } from '../../base/store/variant-files.ts'
-import { getRunWorkspace, isWorkspaceVariant, omitLaterEdits } from '../../base/store/workspaces.ts'
+import {
+  getAnsweredExercise,
+  getDefaultWorkspace,
+  isVariantWorkspace,
+  isWorkspaceVariant,
+  listWorkspaces,
+} from '../../base/store/workspaces.ts'
 import {
   exitFollowModeForRestoredRun,
   lessonFollowModeStore,
@@ -47,15 +55,19 @@ function toSavedSettings(variant: string, source: RunRequest | NextRunSettings):
 
 /** Returns the state to save. It has no run unless the displayed one can be repeated safely. */
 function captureState(lab: LabState, settings: NextRunSettings, run: RunState): LastLabState {
-  const { contents, variant, exercise } = lab
+  const { contents, variant, workspace } = lab
   const { spec, result, cursorRow: row } = run
   const revision = contents?.revisions?.revision ?? null
-  const state = { revision, exercise, next: toSavedSettings(variant, settings) }
+  const state = {
+    revision,
+    workspace,
+    exercise: getAnsweredExercise(lab),
+    next: toSavedSettings(variant, settings),
+  }
   // A run that was stopped or aborted could hang again.
   if (spec === null || result?.host !== 'simulation' || result.error !== null) return state
   const isReplay = !isWorkspaceVariant(spec.variant) && spec.code !== undefined
-  const isOtherWorkspace =
-    isWorkspaceVariant(spec.variant) && getRunWorkspace(contents, spec) !== exercise
+  const isOtherWorkspace = isWorkspaceVariant(spec.variant) && spec.workspace !== workspace
   if (isReplay || isOtherWorkspace) return state
   const identity = { requestHash: hashRequest(spec), fingerprint: result.fingerprint }
   return { ...state, run: { settings: toSavedSettings(spec.variant, spec), ...identity, row } }
@@ -114,15 +126,24 @@ function applySettings({ variant, ...settings }: SavedRunSettings): boolean {
   return hasVariant
 }
 
+function getSavedWorkspace({ workspace, exercise }: LastLabState): WorkspaceId {
+  const state = labStore.get()
+  const saved = workspace ?? (exercise === null ? undefined : getStoredWorkspaceId(exercise))
+  // A variant without edits must not hide those that another editor has made since.
+  const isUsable = saved && (!isVariantWorkspace(saved) || listWorkspaces(state).includes(saved))
+  return isUsable ? saved : getDefaultWorkspace(state)
+}
+
 /** Returns whether a saved state belongs to the open revision and agrees with the URL. */
-function matchesAddress({ revision, exercise, next }: LastLabState, address: LabUrlState): boolean {
+function matchesAddress(saved: LastLabState, address: LabUrlState): boolean {
+  const { revision, next } = saved
   const { variant = next.variant, scenario = next.scenario, seed = next.seed } = address
   // An address that names a variant also determines the workspace, and Read shows no answers.
   const isInRead = labLayoutStore.get().layout === 'read'
-  const workspace = address.exercise ?? (address.variant || isInRead ? null : exercise)
+  const isDetermined = address.exercise || address.workspace || address.variant || isInRead
   return (
     revision === (labStore.get().contents?.revisions?.revision ?? null) &&
-    workspace === exercise &&
+    (!isDetermined || getSavedWorkspace(saved) === labStore.get().workspace) &&
     variant === next.variant &&
     scenario === next.scenario &&
     seed === next.seed
@@ -140,7 +161,7 @@ export function restoreLastRun(address: LabUrlState): void {
     return
   }
   exitFollowModeForRestoredRun()
-  switchWorkspace(saved.exercise)
+  switchWorkspace(getSavedWorkspace(saved))
   const { run } = saved
   if (run === undefined) restoreLastViewedRun(address)
   else if (areSettingsValid(run.settings) && applySettings(run.settings)) {
@@ -165,7 +186,7 @@ async function showOrRepeatRun(saved: SavedRun, request: RunRequest): Promise<vo
   const isEdited = request.variant === userVariant && hashRequest(request) !== saved.requestHash
   const spec = isEdited ? await withCodeFromHistory(request, saved.fingerprint) : request
   if (spec === null || labStore.get().id !== spec.lab || runStore.state.spec !== displayed) return
-  await runStore.start(spec)
+  await runStore.start(spec).started
   // A flashcard can take control of the view in the meantime.
   if (runStore.state.spec === spec && !lessonFollowModeStore.get().isLeading)
     runStore.seek(saved.row)
@@ -183,5 +204,5 @@ async function withCodeFromHistory(
   const { variant, code } = (await client.readReplay({ at: entry.at })).replay
   const { files } = await client.reviewCode({ lab, ...getRevisionParam(lab), variant, code })
   if (files.length > 0) return null
-  return omitLaterEdits(labStore.get(), { ...request, base: variant, code })
+  return { ...request, base: variant, code }
 }

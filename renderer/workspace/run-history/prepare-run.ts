@@ -10,6 +10,6 @@ export async function prepareRun(
 ): Promise<void> {
   const settings = { ...run, faults: [], withoutScenarioFaults: false }
   await getRpcClient()
-    .prepareRun({ ...createRunRequest(lab, run.variant, {}, settings), ...(code && { code }) })
+    .prepareRun({ ...createRunRequest(lab, run.variant, settings), ...(code && { code }) })
     .catch(() => {})
 }

@@ -3,7 +3,7 @@ import { getKnobName } from '../../../app/model/lab/knob-names.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
-import { getExerciseWorkspace } from '../../base/store/workspaces.ts'
+import { findExerciseCode } from '../../base/store/workspaces.ts'
 import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
 
 /**
@@ -15,8 +15,8 @@ export function formatRunTitle(spec: ApiParams<'startRun'>): string {
   const { scenarios = [], knobs } = contents?.summary.description ?? {}
   const scenario = scenarios.find(({ id }) => id === spec.scenario)
   const faults = spec.faults ?? []
-  const workspace = spec.code && getExerciseWorkspace(contents, spec.exercise)
-  const exercise = contents?.summary.description?.exercises?.find(({ id }) => id === workspace)
+  const answered = spec.code && findExerciseCode(contents, spec.exercise)?.exercise
+  const exercise = contents?.summary.description?.exercises?.find(({ id }) => id === answered)
   return [
     getVariantLabel(spec.variant, spec.scenario),
     ...(exercise ? [exercise.title] : []),

@@ -6,7 +6,7 @@ import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { showCodeOfRun } from '../../base/store/switch-workspace.ts'
 import type { LabUrlState } from '../../base/store/url-state.ts'
-import { getRunWorkspace } from '../../base/store/workspaces.ts'
+import { getDefaultWorkspace } from '../../base/store/workspaces.ts'
 import { findNextFailureRow, locateFailedChecks } from '../current-run/locate-failed-checks.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { clearFaultUndoHistory } from '../run-settings/fault-plan.ts'
@@ -28,8 +28,8 @@ export function restoreLastViewedRun({ variant, scenario, seed }: LabUrlState): 
   const record = finishedRunCache.get(left?.id ?? null)
   if (left === undefined || record === undefined || runStore.state.phase !== 'idle') return
   const { spec } = record
-  const { contents, exercise } = labStore.get()
-  if (getRunWorkspace(contents, spec) !== exercise) return
+  const state = labStore.get()
+  if ((spec.workspace ?? getDefaultWorkspace(state)) !== state.workspace) return
   if ((variant ?? spec.variant) !== spec.variant) return
   if ((scenario ?? spec.scenario) !== spec.scenario || (seed ?? spec.seed) !== spec.seed) return
   applyRunSettings(spec)

@@ -1,9 +1,9 @@
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { findOpenLabScenario, labNoticeTopic, labStore } from '../../base/store/lab.ts'
+import { replayVariantName } from '../../base/store/replay-code.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { runSettingsStore, setScenario } from '../../base/store/run-settings.ts'
-import { replayVariantName } from '../../base/store/temporary-variants.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { getAnsweredExercise } from '../../base/store/workspaces.ts'
@@ -18,12 +18,12 @@ export function chooseScenario(id: string): void {
   dismissNoticesByTopic(labNoticeTopic)
   setScenario(scenario, findOpenLabScenario(runSettingsStore.get().scenario))
   const { variant: scenarioVariant } = scenario
-  const { contents, variant, edits, exercise } = labStore.get()
+  const { contents, variant, edits, workspace } = labStore.get()
   if (contents?.challenge) return
   // An answer is graded on every scenario, so it stays open without a notice.
   if (
     variant === scenarioVariant ||
-    (getAnsweredExercise({ exercise }) !== null && variant === userVariant)
+    (getAnsweredExercise({ workspace }) !== null && variant === userVariant)
   )
     return
   const meant = getVariantLabel(scenarioVariant)

@@ -6,7 +6,9 @@ import { setComparedVariant, showLabFile, showVariant } from '../../base/store/d
 import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { findOpenLabScenario, isLabOpen, labStore } from '../../base/store/lab.ts'
+import { replayCodeStore, replayVariantName } from '../../base/store/replay-code.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { getRunCode } from '../../base/store/run-code.ts'
 import {
   createRunRequest,
   type KnobValues,
@@ -15,29 +17,29 @@ import {
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { suggestedCodeStore, suggestionVariantName } from '../../base/store/suggested-code.ts'
 import { showCodeOfRun, switchWorkspace } from '../../base/store/switch-workspace.ts'
-import { replayCodeStore, replayVariantName } from '../../base/store/temporary-variants.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../../base/store/variant-files.ts'
 import { showWindowView } from '../../base/store/window-view.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
-import { findExerciseCode, getExerciseRunFields } from '../../base/store/workspaces.ts'
+import { findExerciseCode, getExerciseWorkspace } from '../../base/store/workspaces.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import type { RunHandle } from '../current-run/run-handle.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { clearFaultUndoHistory, updateFaultPlan } from './fault-plan.ts'
 
 /** Returns the request for the displayed code and current settings, or null if no lab is open. */
 export function getNextRunRequest(): ApiParams<'startRun'> | null {
-  const { contents, variant, edits } = labStore.get()
+  const { contents, variant, workspace } = labStore.get()
   const settings = runSettingsStore.get()
   if (!contents || settings.scenario === '') return null
   const temporary =
     (variant === replayVariantName && replayCodeStore.get().replayCode) ||
     (variant === suggestionVariantName && suggestedCodeStore.get().layer)
-  if (!temporary) {
-    const request = createRunRequest(contents.summary.id, variant, edits, settings)
-    return { ...request, ...getExerciseRunFields(labStore.get(), variant) }
-  }
+  if (!temporary)
+    return createRunRequest(contents.summary.id, getRunCode(labStore.get(), variant), settings)
   const { lab, base, code } = temporary
-  return { ...createRunRequest(lab, base, {}, settings), code: { ...code } }
+  // The generated code of a design takes the place of the user's variant.
+  const source = base === userVariant && { workspace }
+  return createRunRequest(lab, { variant: base, code: { ...code }, ...source }, settings)
 }
 
 let beforeRun: (() => boolean) | null = null
@@ -53,18 +55,18 @@ export function setBeforeRunHandler(handler: () => boolean): () => void {
   }
 }
 
-/** Runs the displayed code with the current settings. */
-export function startNextRun(): void {
-  if (beforeRun?.() === false) return
+/** Runs the displayed code with the current settings. Returns null if no run was requested. */
+export function startNextRun(): RunHandle | null {
+  if (beforeRun?.() === false) return null
   const params = getNextRunRequest()
   if (!params) {
     const { summary } = labStore.get().contents ?? {}
     showNotice(summary?.problem?.message ?? t('run.noLabOpen'))
-    return
+    return null
   }
   // The run uses the code in the editor, so it does not wait for the save.
   void flushPendingCodeEdits()
-  void runStore.start(params)
+  return runStore.start(params)
 }
 
 export function stopCurrentRun(): void {
@@ -111,14 +113,14 @@ export function setUpExercise(id: string): void {
   exitLessonFollowMode()
   setComparedVariant(null)
   if (findExerciseCode(contents, id) !== undefined) {
-    switchWorkspace(id)
+    switchWorkspace(getExerciseWorkspace(labStore.get(), id))
     showVariant(userVariant)
     const state = labStore.get()
     if (isLabOpen(state)) showLabFile(getWorkspace(state).getDefaultFile())
     if (runStore.state.spec?.exercise !== id) applyRunPreset({ ...exercise, variant: userVariant })
     return
   }
-  switchWorkspace(null)
+  switchWorkspace()
   if (exercise.editable !== undefined) {
     showNotice(t('exercise.noStartingCode', { problem: contents.faults.join(' ') }))
     return
@@ -133,7 +135,7 @@ export function setUpExercise(id: string): void {
 
 /** Returns from an answer to the user's edits of the lab, or to the scenario's variant. */
 export function leaveExerciseAnswer(): void {
-  switchWorkspace(null)
+  switchWorkspace()
   const scenario = findOpenLabScenario(runSettingsStore.get().scenario)
   if (scenario && Object.keys(labStore.get().edits).length === 0) showVariant(scenario.variant)
   // The button that had the focus disappears with its bar.
@@ -141,7 +143,7 @@ export function leaveExerciseAnswer(): void {
 }
 
 /** Applies the settings of a run request and starts the run. */
-export function startRunWithSettings(spec: ApiParams<'startRun'>): Promise<void> {
+export function startRunWithSettings(spec: ApiParams<'startRun'>): RunHandle {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = spec
   showCodeOfRun(spec)
   runSettingsStore.set({ scenario, seed, knobs, host: 'simulation' })
@@ -153,7 +155,7 @@ export function startRunWithSettings(spec: ApiParams<'startRun'>): Promise<void>
 export function startRunAndSeek(spec: ApiParams<'startRun'>, event: number): void {
   if (labStore.get().contents?.summary.id !== spec.lab) return
   showWindowView('run')
-  void startRunWithSettings(spec).then(() => {
+  void startRunWithSettings(spec).started.then(() => {
     // Without an event, the run store seeks to the first failed check.
     if (event > 0) runStore.seek(event)
   })

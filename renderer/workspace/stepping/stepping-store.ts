@@ -13,9 +13,7 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { labStore } from '../../base/store/lab.ts'
 import { showRunView } from '../../base/store/visible-panes.ts'
-import { omitLaterEdits } from '../../base/store/workspaces.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { type Recording, recordSteps } from './record-steps.ts'
@@ -82,7 +80,7 @@ async function record(fromRow?: number): Promise<void> {
     if (code !== 'not-found' || requested !== request || spec === null || isWaiting)
       return refuse(message)
     // The window keeps a run for longer than the main process does.
-    await runStore.start(omitLaterEdits(labStore.get(), spec))
+    await runStore.start(spec).started
     runStore.seek(cursorRow)
   }
 }

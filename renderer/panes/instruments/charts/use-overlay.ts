@@ -6,12 +6,11 @@ import { type Contrast, listContrasts } from '../../../../app/analysis/charts/ch
 import type { ApiParams, LabContents } from '../../../../app/contract/api.ts'
 import { isRealTimeHost, type RunResult } from '../../../../app/model/protocol/run-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
-import { labStore } from '../../../base/store/lab.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
+import { getRunOrigin, replaceRunCode } from '../../../base/store/run-code.ts'
 import { getRunCacheKey } from '../../../base/store/run-settings.ts'
 import { getRunVariant } from '../../../base/store/suggested-code.ts'
 import { getKnobLabel, getVariantLabel } from '../../../base/store/variant-label.ts'
-import { getRunOrigin, omitLaterEdits } from '../../../base/store/workspaces.ts'
 import { useStore } from '../../../create-store.ts'
 import { browserFrameScheduler } from '../../../workspace/current-run/frame-scheduler.ts'
 import type { FinishedRun } from '../../../workspace/current-run/run-state.ts'
@@ -57,7 +56,6 @@ function listOptions(
   const { description } = contents.summary
   // In an exercise, another variant could give away the solution.
   if (!description || contents.challenge || spec.exercise || isRealTimeHost(result.host)) return []
-  const { code, base, ...settings } = spec
   const getLabel = (variant: string) => getVariantLabel(variant, spec.scenario)
   const toOption = (contrast: Contrast): OverlayOption => {
     if (!('knob' in contrast)) {
@@ -66,7 +64,7 @@ function listOptions(
         value: `variant ${variant}`,
         label: getLabel(variant),
         ownLabel: getLabel(getRunVariant(spec)),
-        request: { ...settings, variant },
+        request: replaceRunCode(spec, { variant }),
       }
     }
     const { knob, value, variant } = contrast
@@ -77,21 +75,21 @@ function listOptions(
         value: 'knob',
         label: `${getLabel(variant)}, ${value}`,
         ownLabel,
-        request: { ...settings, variant, knobs },
+        request: replaceRunCode({ ...spec, knobs }, { variant }),
       }
     }
     const unit = description.knobs.find(({ id }) => id === knob)?.unit ?? ''
     const format = (setting: unknown) =>
       `${getKnobLabel(knob)}: ${setting}${/^(ms|s|%)$/.test(unit) ? ` ${unit}` : ''}`
-    const request = omitLaterEdits(labStore.get(), { ...spec, knobs })
+    const request = { ...spec, knobs }
     return { value: 'knob', label: format(value), ownLabel: format(result.knobs[knob]), request }
   }
   const options = (ofNote ? [ofNote] : [])
     .concat(listContrasts(description, charts, { ...spec, knobs: result.knobs }))
     .map(toOption)
     .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index)
-  if (code === undefined) return options
-  const original = toOption({ variant: getRunOrigin(contents, spec) })
+  if (spec.code === undefined) return options
+  const original = toOption({ variant: getRunOrigin(spec) })
   return [
     { ...original, label: t('charts.original') },
     ...options.filter(({ value }) => value !== original.value),
@@ -142,7 +140,7 @@ export function useOverlay(
     if (!isNeeded) return
     const timer = setTimeout(() => {
       overlayRuns.clear()
-      void overlayRuns.start(request)
+      overlayRuns.start(request)
     }, restMs)
     return () => clearTimeout(timer)
   }, [key, isNeeded])

@@ -4,14 +4,8 @@ import type { ApiParams } from '../../../../app/contract/api.ts'
 import type { ApiClient } from '../../../../app/contract/client.ts'
 import { toApiFailure } from '../../../../app/contract/errors.ts'
 import type { ComparisonResult, ComparisonRun } from '../../../../app/model/protocol/sweep-types.ts'
-import { labStore } from '../../../base/store/lab.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
-import { patternVariantName } from '../../../base/store/variant-files.ts'
-import {
-  getRunWorkspace,
-  getWorkspaceParam,
-  isWorkspaceVariant,
-} from '../../../base/store/workspaces.ts'
+import { getRunOrigin, replaceRunCode } from '../../../base/store/run-code.ts'
 import { createStore } from '../../../create-store.ts'
 
 type RunRequest = ApiParams<'startRun'>
@@ -46,17 +40,19 @@ function listen(): void {
   })
 }
 
-/** Without this parameter, the variant `mine` would include the lab's own edits. */
-const getAnswerParam = (request: RunRequest) =>
-  getWorkspaceParam(getRunWorkspace(labStore.get().contents, request))
+/** Returns the fields of a request that determine its lab and its code. */
+function selectProgram(request: RunRequest) {
+  const { lab, revision, definition, isDefinitionComplete, variant, workspace, base, code } =
+    request
+  return { lab, revision, definition, isDefinitionComplete, variant, workspace, base, code }
+}
 
 /** Runs all of the lab's comparisons with the seed and code of the given run. */
 export async function evaluateCrossRunChecks(request: RunRequest): Promise<void> {
   listen()
   crossRunChecksStore.set({ ...initialState, request })
-  const { lab, revision, variant, base, scenario, seed, code, definition } = request
-  const source = { lab, revision, variant, base, code, definition, ...getAnswerParam(request) }
-  const params = { ...source, scenario, seed, knobs: {}, faults: [] }
+  const { scenario, seed } = request
+  const params = { ...selectProgram(request), scenario, seed, knobs: {}, faults: [] }
   try {
     const { run } = await getRpcClient().startSweep({ ...params, mode: 'comparisons', seeds: 1 })
     if (crossRunChecksStore.get().request === request) crossRunChecksStore.set({ run })
@@ -72,22 +68,8 @@ export function createMeasuredRunRequest(
   request: RunRequest,
   { variant, scenario, seed, knobs }: ComparisonRun,
 ): RunRequest {
-  const { lab, revision, base, code, definition } = request
   const settings = { scenario, seed, knobs: { ...knobs }, faults: [], history: true }
-  const common = {
-    lab,
-    ...(revision === undefined ? {} : { revision }),
-    ...settings,
-    ...(definition === undefined ? {} : { definition }),
-  }
-  // The user's code replaces the variant that it is based on.
-  const usesUserCode =
-    isWorkspaceVariant(request.variant) && variant === (base ?? patternVariantName)
-  if (!usesUserCode) return { ...common, variant }
-  const userCode = {
-    ...getAnswerParam(request),
-    ...(base === undefined ? {} : { base }),
-    ...(code === undefined ? {} : { code }),
-  }
-  return { ...common, variant: request.variant, ...userCode }
+  const measured = { ...selectProgram(request), ...settings }
+  // Changed code replaces only the variant that it is based on.
+  return variant === getRunOrigin(request) ? measured : replaceRunCode(measured, { variant })
 }

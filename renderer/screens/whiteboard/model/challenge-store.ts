@@ -2,6 +2,7 @@
 
 import type { ApiParams, ApiResult } from '../../../../app/contract/api.ts'
 import type { DesignResult } from '../../../../app/contract/challenges.ts'
+import { patternWorkspaceId } from '../../../../app/contract/workspace-id.ts'
 import {
   findEstimatedTrial,
   hashDesign,
@@ -97,7 +98,7 @@ export async function submitDesign(stage: number, board?: Board): Promise<Design
   const code = getDesignFiles(contents, edits)
   submittedDesigns.set(hashDesign(code), code)
   void flushPendingCodeEdits()
-  const source = board ? { board } : { code: { ...code } }
+  const source = board ? { board } : { workspace: patternWorkspaceId, code: { ...code } }
   return judgeDesign({ challenge, stage, ...source }, () => loadChallengeProgress(challenge))
 }
 
@@ -172,7 +173,10 @@ export function showFailingMoment(
   panesStore.set({ isCodeMaximized: false })
   showRunView('map')
   chooseFailure(check)
-  startRunAndSeek({ lab, variant: userVariant, code: { ...code }, ...settings }, event)
+  startRunAndSeek(
+    { lab, variant: userVariant, workspace: patternWorkspaceId, code: { ...code }, ...settings },
+    event,
+  )
   showCode(code)
 }
 

@@ -1,0 +1,11 @@
+/** Holds the code of a replay or a card, which is never saved. */
+
+import { createStore } from '../../create-store.ts'
+import type { FileTextsByName } from './variant-files.ts'
+
+export const replayVariantName = 'replay'
+
+/** The replay's lab, base variant, and code. Null if no replay code is displayed. */
+export const replayCodeStore = createStore<{
+  replayCode: { readonly lab: string; readonly base: string; readonly code: FileTextsByName } | null
+}>({ replayCode: null })
