@@ -190,6 +190,7 @@ export default [
       id: 'ambassador-costs-half-again',
       role: 'performance',
       scenarios: ['shard-moves'],
+      precondition: 'the ambassador receives a call',
       when: usesAmbassador,
     },
   ),

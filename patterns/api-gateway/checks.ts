@@ -441,6 +441,7 @@ export default [
   always('Services reject requests that bypass the gateway', findBypasses, {
     id: 'no-bypass',
     role: 'invariant',
+    precondition: 'the gateway receives a request',
     when: hasDirectClients,
   }),
   sometimes(
@@ -487,6 +488,7 @@ export default [
       id: 'cache-hits',
       role: 'performance',
       scenarios: ['page'],
+      precondition: 'the gateway receives a request',
       when: (run) => run.calls('gateway').length > 0,
     },
   ),

@@ -236,7 +236,12 @@ export default [
           because: `job ${id} is ${job?.status ?? 'missing'} at the end; expected succeeded or failed`,
         }
       }),
-    { id: 'accepted-jobs-finish', role: 'invariant', when: hasJobs },
+    {
+      id: 'accepted-jobs-finish',
+      role: 'invariant',
+      precondition: 'the API accepts a job',
+      when: hasJobs,
+    },
   ),
 
   always(

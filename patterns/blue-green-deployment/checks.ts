@@ -319,6 +319,7 @@ export default [
     {
       id: 'complete-rollback',
       role: 'invariant',
+      precondition: 'green fails after the cutover',
       when: (run) => findFirstFailureMs(run) !== undefined,
     },
   ),
@@ -345,6 +346,7 @@ export default [
       id: 'way-back-switch',
       role: 'performance',
       // A router or a database that is down cannot change the route.
+      precondition: 'green fails after the cutover',
       when: (run) =>
         findFirstFailureMs(run) !== undefined &&
         run.events('pause').length === 0 &&
@@ -368,6 +370,7 @@ export default [
       id: 'failing-release-is-removed',
       role: 'invariant',
       // A shorter period can end before the first payment with a voucher.
+      precondition: 'a request reaches the defective release',
       when: (run) =>
         /error|hang/.test(run.knobs.defect) &&
         run.knobs.watchMs >= 500 &&

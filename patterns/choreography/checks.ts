@@ -334,7 +334,12 @@ export default [
           }
         })
     },
-    { id: 'events-correlation-id-belong', role: 'invariant', when: usesBroker },
+    {
+      id: 'events-correlation-id-belong',
+      role: 'invariant',
+      precondition: 'a service publishes an event',
+      when: usesBroker,
+    },
   ),
 
   always(
@@ -347,7 +352,12 @@ export default [
           event,
           because: `${from} called ${service}; expected an event`,
         })),
-    { id: 'no-service-calls-another', role: 'invariant', when: usesBroker },
+    {
+      id: 'no-service-calls-another',
+      role: 'invariant',
+      precondition: 'a service publishes an event',
+      when: usesBroker,
+    },
   ),
 
   always('mail does not call the provider again for a confirmed email', findNeedlessCalls, {

@@ -170,7 +170,8 @@ export function countTransactions(run: Run): number {
   for (const { instance, name, atMs, request } of run.events('rows')) {
     if (instance !== 'search') continue
     if (!isOpen && atMs >= startMs && !unservedSearches.delete(request)) count += 1
-    if (/^(begin|commit|rollback)/.test(name)) isOpen = name.startsWith('begin')
+    if (/^\s*(begin|start)\b/i.test(name)) isOpen = true
+    if (/^\s*(commit|end|abort|rollback)\b(?!.*\bto\b)/i.test(name)) isOpen = false
   }
   return count
 }

@@ -32,7 +32,7 @@ const listFailedReports = (run: Run) => listReports(run).filter(({ outcome }) =>
 
 /** Returns the event at which the statement that renames the column was executed. */
 export const findRename = (run: Run): number | undefined =>
-  run.events('execute').find(({ name }) => /^alter table orders rename/.test(name))?.event
+  run.events('execute').find(({ name }) => /\balter\s+table\b[^;]*\brename\b/i.test(name))?.event
 
 const hasNoFaults = (run: Run): boolean =>
   ['crash', 'partition', 'pause', 'delay', 'drop', 'slow'].every(

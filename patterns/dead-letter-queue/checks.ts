@@ -226,6 +226,7 @@ export default [
     {
       id: 'order-cannot-packed-tried',
       role: 'demonstration',
+      precondition: 'an order reaches the dead-letter queue',
       when: (run) => listDeadLetters(run).length > 0,
     },
   ),

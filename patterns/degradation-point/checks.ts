@@ -89,6 +89,7 @@ export default [
     {
       id: 'capacity-named-within-5',
       role: 'invariant',
+      precondition: 'the dashboard reports a capacity',
       when: (run) => getEstimates(run).length > 0,
     },
   ),

@@ -34,7 +34,7 @@ function findReceiptErrors(run: Run): Witness[] {
     const witness = { event, subject: payload?.id }
     const commit = run
       .events('query')
-      .find((query) => query.request === request && query.name.toLowerCase() === 'commit')
+      .find((query) => query.request === request && /^\s*(commit|end)\b/i.test(query.name))
     if (commit && commit.event > event) {
       const because = `the receipt for ${payload?.id} was sent before a commit; expected after`
       return { ...witness, because, requirement: 'no-false-receipt' }

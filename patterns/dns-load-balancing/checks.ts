@@ -144,6 +144,7 @@ export default [
       id: 'ttl-bounds-staleness',
       role: 'invariant',
       // A resolver deliberately uses an expired answer if its query fails.
+      precondition: 'a DNS record changes and no lookup fails',
       when: (run) => getChanges(run).length > 0 && !run.calls('dns', 'lookup').some(hasFailed),
     },
   ),

@@ -133,7 +133,7 @@ export const findWrongPastBalances = (run: Run): Witness[] =>
 export function listConflicts(run: Run) {
   const queries = run.events('query')
   return queries
-    .filter(({ name }) => name.includes('insert into events'))
+    .filter(({ name }) => /\binsert\s+into\s+\S*events/i.test(name))
     .flatMap(
       (append) =>
         queries.find((it) => it.request === append.request && it.event > append.event) ?? [],
@@ -187,7 +187,12 @@ export default [
         const because = `the balance of ${account} is ${balance}; expected ${expected}`
         return { event, because, subject: account }
       }),
-    { id: 'every-answer-sum-events', role: 'invariant', when: storesEvents },
+    {
+      id: 'every-answer-sum-events',
+      role: 'invariant',
+      precondition: 'the events table has a row',
+      when: storesEvents,
+    },
   ),
 
   always(
@@ -205,6 +210,7 @@ export default [
   always('every accepted command is stored once and never changed', findUnrecordedCommands, {
     id: 'written-event-neither-changed',
     role: 'invariant',
+    precondition: 'the events table has a row',
     when: storesEvents,
   }),
 
@@ -226,7 +232,12 @@ export default [
         const because = `the projection has ${actual} for ${account}; expected ${expected}`
         return { because, subject: account }
       }),
-    { id: 'projection-sum-events-each', role: 'invariant', when: storesEvents },
+    {
+      id: 'projection-sum-events-each',
+      role: 'invariant',
+      precondition: 'the events table has a row',
+      when: storesEvents,
+    },
   ),
 
   always(
@@ -240,6 +251,7 @@ export default [
       id: 'change-reads-hardly-more',
       role: 'performance',
       scenarios: ['long-history'],
+      precondition: 'the events table has a row',
       when: storesEvents,
     },
   ),

@@ -224,13 +224,23 @@ export default [
   always(
     'every value equals the result of a sequential computation',
     (run) => findWrongValue(run, computeSequentially),
-    { id: 'result-loop-over-whole', role: 'invariant', when: hasResult },
+    {
+      id: 'result-loop-over-whole',
+      role: 'invariant',
+      precondition: 'the job returns a result',
+      when: hasResult,
+    },
   ),
 
   eventually(
     'every key occurs exactly once in the result',
     (run) => findMissingOrRepeatedKey(run, computeSequentially),
-    { id: 'no-key-missing-none', role: 'invariant', when: hasResult },
+    {
+      id: 'no-key-missing-none',
+      role: 'invariant',
+      precondition: 'the job returns a result',
+      when: hasResult,
+    },
   ),
 
   always(

@@ -203,6 +203,7 @@ export default [
   always('an upload is acknowledged only after a write quorum', findEarlyAcknowledgments, {
     id: 'write-quorum',
     role: 'invariant',
+    precondition: 'an upload is written to more than one disk',
     when: isReplicated,
   }),
 

@@ -245,6 +245,7 @@ export default [
   always('A leaderless read is never older than the last confirmed write', findAllStaleReads, {
     id: 'quorum-reads',
     role: 'invariant',
+    precondition: 'a read calls get on a replica',
     when: isLeaderless,
   }),
 

@@ -262,7 +262,12 @@ export default [
         }
       )
     },
-    { id: 'no-order-tried-more', role: 'invariant', when: hasRetried },
+    {
+      id: 'no-order-tried-more',
+      role: 'invariant',
+      precondition: 'the shop retries a call',
+      when: hasRetried,
+    },
   ),
 
   always(
@@ -279,12 +284,18 @@ export default [
         }
       )
     },
-    { id: 'answer-not-asked-again', role: 'invariant', when: hasRetried },
+    {
+      id: 'answer-not-asked-again',
+      role: 'invariant',
+      precondition: 'the shop retries a call',
+      when: hasRetried,
+    },
   ),
 
   always('Retries stay within the retry budget', findBudgetViolation, {
     id: 'retries-stay-within-budget',
     role: 'invariant',
+    precondition: 'the shop retries a call',
     when: hasRetried,
   }),
 

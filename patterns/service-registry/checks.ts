@@ -270,6 +270,7 @@ export default [
   always('A graceful shutdown causes no failed call', findCallAfterExit, {
     id: 'graceful-shutdown',
     role: 'performance',
+    precondition: 'a stock instance handles the shutdown request',
     when: (run) => getShutdown(run) !== undefined,
   }),
 

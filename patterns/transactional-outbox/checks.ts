@@ -40,8 +40,14 @@ const findFirstEvent = (run: Run, id: string): MessageView | undefined =>
 export const listFirstEvents = (run: Run): MessageView[] =>
   listEvents(run).filter(({ event, payload }) => findFirstEvent(run, payload?.id)?.event === event)
 
-const hasSequenceNumbers = (run: Run): boolean =>
-  run.events('execute').some(({ name }) => /create table outbox \(\s*sequence/.test(name))
+function hasOutbox(run: Run): boolean {
+  try {
+    return Array.isArray(run.table('order', 'outbox'))
+  } catch {
+    // The other variants store their events elsewhere, or not at all.
+    return false
+  }
+}
 
 /** Returns the last statement of the request that stored an order. */
 function findStoreEvent(run: Run, id: string): number | undefined {
@@ -161,7 +167,8 @@ export default [
   always('events with sequence numbers are first published oldest first', findOvertakingEvents, {
     id: 'events-leave-order-sequence',
     role: 'invariant',
-    when: hasSequenceNumbers,
+    precondition: 'the order service has an outbox table',
+    when: hasOutbox,
   }),
 
   always(
@@ -226,7 +233,7 @@ export default [
       id: 'event-sent-twice',
       role: 'demonstration',
       scenarios: ['crash-after-publish'],
-      when: hasSequenceNumbers,
+      when: hasOutbox,
     },
   ),
 

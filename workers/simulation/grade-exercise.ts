@@ -21,6 +21,7 @@ import {
   type ExerciseFailure,
   findExerciseFailure,
   getChecksSuspendedByExercise,
+  isInvariant,
   listDefaultTrialFailures,
 } from '../../app/simulation/exercise/find-grading-failure.ts'
 import { pickWorseMeasurements } from '../../app/simulation/exercise/metric-targets.ts'
@@ -36,6 +37,7 @@ import {
   resolveGradedCode,
 } from '../../app/simulation/exercise/resolve-graded-code.ts'
 import { TrialLog } from '../../app/simulation/exercise/trial-log.ts'
+import { listUntestedRequirements } from '../../app/simulation/exercise/untested-requirements.ts'
 import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.ts'
 import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcome.ts'
 import {
@@ -133,6 +135,8 @@ class Grader {
   readonly #executor: GradingRunExecutor
   readonly #log: TrialLog
   readonly #waived: FailedExerciseRun[] = []
+  /** The runs of the answer that the reference solution can repeat. */
+  readonly #repeatableRuns: (TrialLog['currentTrial'] & { settings: GradingRunSettings })[] = []
   /** The runs of the answer that had an unhandled error. */
   readonly #unhandled: FailedExerciseRun[] = []
   /** The runs of the answer in which transactions could have overlapped. */
@@ -220,7 +224,37 @@ class Grader {
     if (result !== passed) return result
     this.#log.finish(...faultKinds)
     const unhandled = await this.#gradeUnhandledErrors()
-    return unhandled === passed ? this.#gradeRaces() : unhandled
+    if (unhandled !== passed) return unhandled
+    const untested = await this.#gradeUntestedRequirements()
+    return untested === passed ? this.#gradeRaces() : untested
+  }
+
+  /**
+   * Rejects an answer that was not judged on a requirement on which the reference solution is.
+   * An archived revision is exempt, because a precondition that wrongly excludes a correct answer
+   * can no longer be corrected there.
+   */
+  async #gradeUntestedRequirements(): Promise<GradingResult> {
+    const { lab, scope } = this.#spec
+    if (scope !== undefined || lab.simulation !== undefined) return passed
+    const required = this.#definition.checks.filter(
+      ({ name, id = name }) => !this.#suspended.has(name) && !this.#suspended.has(id),
+    )
+    const untested = listUntestedRequirements(this.#exercise, required, this.#log.list(false))
+    for (const { check, trials, failure } of untested) {
+      // A check that failed in an excused run has been judged.
+      if (this.#waived.some((run) => run.check === check.name)) continue
+      for (const { name, invariantsOnly, settings } of this.#repeatableRuns) {
+        if (!trials.includes(name) || (invariantsOnly && !isInvariant(check))) continue
+        if (check.scenarios?.includes(settings.scenario) === false) continue
+        const { checks } = await this.#runReference(settings)
+        if (!checks.some((result) => result.name === check.name && result.held)) continue
+        this.#log.plan([name])
+        this.#log.enter(name)
+        return { failed: { ...settings, ...failure, problem: null }, error: null }
+      }
+    }
+    return passed
   }
 
   #reportTrialsDone(races: readonly RaceCandidate[]): void {
@@ -305,6 +339,7 @@ class Grader {
   /** Grades one seed of the exercise's scenario or of one of its `trials`. */
   async #gradeDeclaredTrial(settings: GradingRunSettings, isMain: boolean): Promise<GradingResult> {
     const { outcome, crashPlans } = await this.#runAnswer(settings)
+    this.#repeatableRuns.push({ ...this.#log.currentTrial, settings })
     if (isMain) this.#measured = pickWorseMeasurements(this.#measured, outcome.measured ?? [])
     const baseline = this.#applyAllChecks(settings, outcome)
     if (baseline !== passed) return baseline
@@ -356,6 +391,7 @@ class Grader {
       return listDefaultTrialFailures(this.#exercise, checks, rules, outcome.checks)
     }
     const { outcome } = await this.#runAnswer(settings)
+    this.#repeatableRuns.push({ ...this.#log.currentTrial, settings })
     const failures = listFailures(outcome)
     if (failures.length === 0 && !needsRequestComparison(this.#exercise, outcome)) return passed
     const findUnexcused = (reference: FinishedRunOutcome): Failure | null => {

@@ -1449,6 +1449,8 @@ export interface Check extends CheckIdentity {
   readonly scenarios?: readonly string[]
   /** A precondition. If it is set, the check applies only to runs for which it returns true. */
   readonly when?: (run: Run) => boolean
+  /** See {@link CheckOptions.precondition}. */
+  readonly precondition?: string
   /** What the check is for. See {@link CheckOptions.role}. */
   readonly role?: 'invariant' | 'performance' | 'demonstration'
   /** See {@link CheckOptions.measure}. */
@@ -1475,6 +1477,11 @@ export interface CheckOptions extends CheckIdentity {
    * from passing trivially for code that has no circuit breaker.
    */
   when?: (run: Run) => boolean
+  /**
+   * Describes `when` in a clause, such as `'the shop retries a call'`. A learner reads it if their
+   * answer to an exercise keeps the check from being evaluated.
+   */
+  precondition?: string
   /**
    * What the check is for. An `invariant` must hold under any single additional fault, which
    * `orrery verify` tests. A `performance` check bounds latency, throughput, or cost in the

@@ -106,7 +106,7 @@ const mustBeNamed = ({ id, told }: TaskRequirement): boolean =>
   id !== undefined || told !== undefined
 
 /** A requirement without `trials` covers the trials that no other one lists for the same check. */
-function covers(
+export function coversTrial(
   item: TaskRequirement,
   all: readonly TaskRequirement[],
   check: string,
@@ -126,7 +126,7 @@ function findViolated(
   const trial = trials.find(({ state }) => state === 'failed')
   if (failed?.checkId === undefined || trial === undefined) return []
   const { checkId, because, requirements = [] } = failed
-  const candidates = all.filter((item) => covers(item, all, checkId, trial.name))
+  const candidates = all.filter((item) => coversTrial(item, all, checkId, trial.name))
   const isTold = (text: string) => containsInEitherWording(because, text)
   const named = candidates.filter(
     ({ id, told }) => (id !== undefined && requirements.includes(id)) || told?.some(isTold),
@@ -145,7 +145,7 @@ function isMet(
   const raceTrial: GradedTrial = { name: 'races', state, checks: item.checks }
   const trials = item.trials?.includes('races') ? [...logged, raceTrial] : logged
   const listCovered = ({ name }: GradedTrial) =>
-    item.checks.filter((check) => covers(item, all, check, name))
+    item.checks.filter((check) => coversTrial(item, all, check, name))
   const relevant = trials.filter((trial) => listCovered(trial).length > 0)
   return (
     relevant.every((trial) => trial.state === 'passed') &&

@@ -28,6 +28,11 @@ export class TrialLog {
     this.#current = { name, invariantsOnly }
   }
 
+  /** The trial to which runs are attributed. */
+  get currentTrial(): { readonly name: string; readonly invariantsOnly: boolean } {
+    return this.#current
+  }
+
   recordRun(results: readonly CheckResult[]): void {
     const { name, invariantsOnly } = this.#current
     const { checks } = this.#get(name)
