@@ -15,6 +15,9 @@ import { record } from './record.ts'
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
+/** These labs compute more values at startup than the search for an origin can follow. */
+const labsBeyondValueLimit = ['geographic-search']
+
 /** Follows the origin in the middle of the run, and reads the variables of its steps. */
 async function stepThrough(spec: RunSpec) {
   const { run, steps, requests, variables, done } = await record(supervisor, spec)
@@ -26,9 +29,9 @@ async function stepThrough(spec: RunSpec) {
   expect(route.steps.some((step) => describeStep(steps, step) !== '')).toBe(true)
   expect(route.steps.filter((step) => route.findStop(step) === undefined)).toEqual([])
   // The probes that follow values must keep the fingerprint too, or the question is rejected.
-  // The list is empty beyond the limit on values, which `geographic-search` exceeds at startup.
-  const lists = variables.findOrigin({ step: route.steps.at(-1)!, path: [] })
-  await expect(lists).resolves.toBeInstanceOf(Array)
+  const lists = await variables.findOrigin({ step: route.steps.at(-1)!, path: [] })
+  if (labsBeyondValueLimit.includes(spec.lab.id)) expect(lists).toEqual([])
+  else expect(lists).not.toEqual([])
   return run
 }
 

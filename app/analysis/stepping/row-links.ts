@@ -1,12 +1,19 @@
 /**
  * Links the statements that write a table row to those that read it. A result row is linked only
- * if exactly one row of a table that the statement names has the same values.
+ * if exactly one row of a table that the statement names has the returned values and those that
+ * the `where` clause requires.
  */
 
 import { appendTo } from '../../model/trace/collections.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../../model/trace/format.ts'
 import type { TableRowCells } from '../../model/trace/indexes/table-history.ts'
-import { findOutputName, readSqlColumns, type SqlColumns } from './sql-columns.ts'
+import {
+  findOutputName,
+  readSqlColumns,
+  refersTo,
+  returnsRowsOf,
+  type SqlColumns,
+} from './sql-columns.ts'
 import type { StepTree } from './step-tree.ts'
 
 export interface RowWrite extends TableRowChange {
@@ -15,6 +22,8 @@ export interface RowWrite extends TableRowChange {
   /** The event at which the change became visible, or 0 if it was rolled back. */
   commit: number
   readonly row: LinkedRow
+  /** The write whose result it replaced, unless that result is from before the run. */
+  readonly previous: RowWrite | undefined
 }
 
 export interface RowRead {
@@ -81,7 +90,11 @@ export class RowLinks {
   readonly commits: RowWrite[] = []
   readonly #tree: StepTree
   readonly #tables = new Map<TableDefinition, Map<string, LinkedRow>>()
-  readonly #outputs = new Map<string, SqlColumns['outputs']>()
+  readonly #statements = new Map<string, SqlColumns | undefined>()
+  readonly #predecessors: ReadonlyMap<number, number>
+  readonly #writesByEvent = new Map<number, RowWrite[]>()
+  /** Rows that have had an identical copy in a table without a primary key. */
+  readonly #duplicates = new Set<LinkedRow>()
   readonly #namedTables = new Map<string, TableDefinition[]>()
 
   constructor(
@@ -101,17 +114,18 @@ export class RowLinks {
     ]
     for (const write of flow.writes) appendTo(written, write.event, write)
     for (const change of changes) appendTo(committed, change.event, change)
-    const pending = new Map<string, RowWrite>()
+    this.#predecessors = new Map(flow.predecessors.map(({ event, previous }) => [event, previous]))
     for (const query of this.#listExecutedQueries()) {
-      for (const change of written.get(query.executed) ?? []) {
-        const write = this.#addWrite(change, query)
-        if (write !== undefined) pending.set(getChangeKey(change), write)
-      }
+      for (const change of written.get(query.executed) ?? []) this.#addWrite(change, query)
       if (query.answered !== 0 && trace.kind(query.answered) === EventKind.rows)
         this.#linkResult(query)
-      for (const change of committed.get(query.executed) ?? []) {
-        const write = pending.get(getChangeKey(change)) ?? this.#addWrite(change, query)
-        pending.delete(getChangeKey(change))
+      if (!committed.has(query.executed)) continue
+      const pending = new Map<string, RowWrite[]>()
+      for (const event of this.#listOwnStatements(query).reverse())
+        for (const write of this.#writesByEvent.get(event) ?? [])
+          appendTo(pending, getChangeKey(write), write)
+      for (const change of committed.get(query.executed)!) {
+        const write = pending.get(getChangeKey(change))?.shift() ?? this.#addWrite(change, query)
         if (write === undefined) continue
         write.commit = query.executed
         write.row.cells = write.after ?? write.row.cells
@@ -134,6 +148,19 @@ export class RowLinks {
     return row?.writes.findLast(({ commit }) => commit !== 0 && commit <= at)
   }
 
+  /** Lists a statement and those whose uncommitted writes it sees, newest first. */
+  #listOwnStatements({ executed }: StepQuery): number[] {
+    const events = [executed]
+    for (const event of events)
+      if (this.#predecessors.has(event)) events.push(this.#predecessors.get(event)!)
+    return events
+  }
+
+  /** The queries are processed in order, so a later commit has not been recorded yet. */
+  #isVisible(write: RowWrite, query: StepQuery): boolean {
+    return write.commit !== 0 || this.#listOwnStatements(query).includes(write.event)
+  }
+
   #findTable({ service, table }: { service: string; table: string }): TableDefinition | undefined {
     for (const shape of this.#tables.keys())
       if (shape.service === service && shape.table === table) return shape
@@ -149,9 +176,19 @@ export class RowLinks {
   #addWrite(change: TableRowChange, query: StepQuery): RowWrite | undefined {
     const table = this.#findTable(change)
     if (table === undefined) return undefined
-    const row = this.#getRow(table, (change.before ?? change.after)!)
-    if (change.after !== null) this.#tables.get(table)!.set(getRowKey(table, change.after), row)
-    const write = { ...change, step: query.step, commit: 0, row }
+    const { before, after } = change
+    const rows = this.#tables.get(table)!
+    const existing = after && rows.get(getRowKey(table, after))
+    const row = this.#getRow(table, (before ?? after)!)
+    if (table.key.length === 0 && existing && !existing.isDeleted && (!before || existing !== row))
+      this.#duplicates.add(row)
+    if (after !== null) rows.set(getRowKey(table, after), row)
+    const previous = row.writes.findLast(
+      (other) =>
+        JSON.stringify(other.after) === JSON.stringify(before) && this.#isVisible(other, query),
+    )
+    const write = { ...change, step: query.step, commit: 0, row, previous }
+    appendTo(this.#writesByEvent, query.executed, write)
     row.writes.push(write)
     query.writes.push(write)
     return write
@@ -220,26 +257,35 @@ export class RowLinks {
   }
 
   #linkResult(query: StepQuery): void {
-    const { steps, origins } = this.#tree
-    const { trace } = steps
+    const { trace } = this.#tree.steps
     const result = trace.payload(query.answered)
     if (query.step < 0 || !Array.isArray(result) || query.tables.length === 0) return
     const params = [trace.payload(query.event)].flat().map(toCellText)
     const sql = trace.name(query.event)
-    if (!this.#outputs.has(sql)) this.#outputs.set(sql, readSqlColumns(sql)?.outputs)
-    const outputs = this.#outputs.get(sql)
+    if (!this.#statements.has(sql)) this.#statements.set(sql, readSqlColumns(sql))
+    const statement = this.#statements.get(sql)
+    const outputs = statement?.outputs
     const aliases = [...sql.matchAll(/(\w+)(?:::\w+)? as "?(\w+)/gi)]
-    const isVisible = (write: RowWrite): boolean =>
-      write.commit !== 0 || origins[write.step] === origins[query.step]
     for (const table of query.tables) {
+      if (outputs && !returnsRowsOf(statement, table.table)) continue
+      const required = table.columns.map((name) => {
+        const value = statement?.equalities.find(
+          ({ column }) => column.name === name && refersTo(column.table, table.table),
+        )?.value
+        return typeof value === 'number' ? params[value] : value
+      })
       const names = table.columns.map((column) =>
         outputs
           ? (findOutputName(outputs, table.table, column) ?? '')
           : (aliases.find(([, from]) => from === column)?.[2] ?? column),
       )
       for (const [index, object] of result.entries()) {
-        const cells = names.map((name) =>
-          toCellText(Object.hasOwn(object, name) ? object[name] : undefined),
+        const returned = names.filter((name) => Object.hasOwn(object, name))
+        if (returned.length === 0) break
+        // An outer join returns nulls in place of a missing row.
+        if (/\bjoin\b/i.test(sql) && returned.every((name) => object[name] === null)) continue
+        const cells = names.map((name, column) =>
+          returned.includes(name) ? toCellText(object[name]) : required[column],
         )
         const documents = names
           .map((name) => object[name])
@@ -251,25 +297,24 @@ export class RowLinks {
         const matches = (stored: TableRowCells | null): boolean =>
           stored !== null &&
           cells.every((cell, column) => cell === undefined || cell === stored[column])
-        if (!names.some((name) => Object.hasOwn(object, name))) break
-        const candidates = this.#listCandidates(table, cells, params, query)
         // A replica or a snapshot can return an older version of the row.
-        let rows = candidates.filter(
-          (row) =>
-            matches(row.cells) ||
-            row.writes.some(({ before, after }) => matches(after) || matches(before)),
+        const listMatches = (row: LinkedRow) => this.#listVersions(row, query).filter(matches)
+        let rows = this.#listCandidates(table, cells, query).filter(
+          (row) => listMatches(row).length > 0,
         )
         if (rows.length > 1)
           rows = rows.filter((row) =>
-            documents.every((json, column) => isSameJson(json, row.cells[column])),
+            listMatches(row).some((stored) =>
+              documents.every((json, column) => isSameJson(json, stored[column])),
+            ),
           )
-        if (rows.length !== 1) continue
+        if (rows.length !== 1 || this.#duplicates.has(rows[0]!)) continue
         const row = rows[0]!
         const isReturned = query.writes.some((write) => write.row === row)
         const writer = row.writes.findLast(
           (write) =>
             write.event < query.executed &&
-            isVisible(write) &&
+            this.#isVisible(write, query) &&
             (isReturned || matches(write.after)),
         )
         const read = { step: query.step, event: query.answered, index, row, writer }
@@ -279,31 +324,28 @@ export class RowLinks {
     }
   }
 
-  /**
-   * The key of a row is in the result or, as in `select stock … where id = $1`, in the parameters.
-   */
+  /** Lists the contents that a row has had, except for writes that the query cannot see. */
+  #listVersions({ cells, writes }: LinkedRow, query: StepQuery): TableRowCells[] {
+    const initial = writes.length === 0 ? cells : writes[0]!.before
+    const later = writes.filter((write) => this.#isVisible(write, query))
+    return [initial, ...later.flatMap(({ before, after }) => [before, after])].filter(
+      (version) => version !== null,
+    )
+  }
+
+  /** The candidates include the row that was returned, or else there are none. */
   #listCandidates(
     table: TableDefinition,
     cells: readonly unknown[],
-    params: readonly unknown[],
     query: StepQuery,
   ): LinkedRow[] {
     const rows = this.#tables.get(table)!
-    const missing = table.key.filter((column) => cells[column] === undefined)
-    const find = (known: readonly unknown[]): LinkedRow | [] =>
-      rows.get(getRowKey(table, known)) ?? []
-    if (table.key.length > 0 && missing.length === 0) return [cells].flatMap(find)
+    if (table.key.length > 0 && table.key.every((column) => cells[column] !== undefined)) {
+      const row = rows.get(getRowKey(table, cells))
+      return row ? [row] : []
+    }
     const written = query.writes.map(({ row }) => row).filter((row) => row.table === table)
     if (written.length > 0) return written
-    const byParam =
-      missing.length === 1
-        ? [...new Set(params)].flatMap((param) => find(cells.with(missing[0]!, param)))
-        : []
-    if (byParam.length > 0 || rows.size > maxScannedRows) return byParam
-    const live = [...new Set(rows.values())].filter(({ isDeleted }) => !isDeleted)
-    const named = live.filter((row) =>
-      missing.every((column) => params.includes(row.cells[column])),
-    )
-    return named.length > 0 ? named : live
+    return table.more || rows.size > maxScannedRows ? [] : [...new Set(rows.values())]
   }
 }

@@ -22,7 +22,18 @@ export interface SqlExpression {
   readonly columns: readonly ColumnReference[]
 }
 
+/** A condition such as `id = $1` or `status = 'new'`. */
+export interface SqlEquality {
+  readonly column: ColumnReference
+  /** The text of a literal, or the number of a parameter, counted from 0. */
+  readonly value: string | number
+}
+
 export interface SqlColumns {
+  /** The tables that it names outside subqueries. */
+  readonly tables: readonly string[]
+  /** The conditions that hold for every row that a `select` returns. */
+  readonly equalities: readonly SqlEquality[]
   /** The table that it changes. */
   readonly target: string | undefined
   /** The columns of the result, unless its rows are not rows of tables. */
@@ -67,13 +78,35 @@ function tokenize(sql: string): Token[] {
   return open[0]!.inner!
 }
 
-function splitAtCommas(tokens: readonly Token[] = []): Token[][] {
+function splitAt(separator: string, tokens: readonly Token[] = []): Token[][] {
   const items: Token[][] = [[]]
   for (const token of tokens) {
-    if (token.text === ',') items.push([])
+    if (token.text === separator) items.push([])
     else items.at(-1)!.push(token)
   }
   return items.filter((item) => item.length > 0)
+}
+
+const splitAtCommas = (tokens?: readonly Token[]): Token[][] => splitAt(',', tokens)
+
+/** Reads the equalities that a `where` clause joins with `and`. */
+function readEqualities(
+  tokens: readonly Token[],
+  readExpression: (parts: readonly Token[]) => SqlExpression,
+): SqlEquality[] {
+  if (tokens.some(({ text }) => text === 'or' || text === 'case')) return []
+  return splitAt('and', tokens).flatMap((condition) => {
+    const sides = splitAt('=', condition)
+    const name = sides.find((side) => side.every(({ isName, text }) => isName || text === '.'))
+    if (sides.length !== 2 || name === undefined) return []
+    const { isPlain, columns } = readExpression(name)
+    const other = sides.find((side) => side !== name)!
+    const text =
+      other.length === 1 || (other.length === 3 && other[1]!.text === '::') ? other[0]!.text : ''
+    if (!isPlain || !/^['$\d]/.test(text)) return []
+    const literal = text.replace(/^'|'$/g, '').replaceAll("''", "'")
+    return { column: columns[0]!, value: text[0] === '$' ? Number(text.slice(1)) - 1 : literal }
+  })
 }
 
 const flatten = (tokens: readonly Token[]): Token[] =>
@@ -166,6 +199,11 @@ export function readSqlColumns(sql: string): SqlColumns | undefined {
   const assignments = splitAtCommas(clauses.get('set'))
   if (assignments.some(([column, sign]) => !column!.isName || sign?.text !== '=')) return undefined
   return {
+    tables: [...tables.values()],
+    equalities:
+      verb === 'select' && hasRows
+        ? readEqualities(clauses.get('where') ?? [], readExpression)
+        : [],
     target,
     outputs: hasRows && !clauses.has('group') && !clauses.has('having') ? outputs : undefined,
     insertedColumns: insertedList && splitAtCommas(insertedList.inner).map(([name]) => name!.text),
@@ -177,6 +215,9 @@ export function readSqlColumns(sql: string): SqlColumns | undefined {
 /** Whether a reference can mean a table, whose name may include its schema. */
 export const refersTo = (reference: string | undefined, table: string): boolean =>
   reference === undefined || reference === table.replace(/.*\./, '')
+
+export const returnsRowsOf = ({ tables }: SqlColumns, table: string): boolean =>
+  tables.some((name) => refersTo(name, table))
 
 /** Returns the name under which a result has a stored column, or undefined if it lacks it. */
 export function findOutputName(

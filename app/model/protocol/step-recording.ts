@@ -106,6 +106,11 @@ export interface StepFlow {
   readonly conflicts: readonly { step: number; writer: number; name: string }[]
   /** The rows that each statement wrote, by its `execute` event, even if they were rolled back. */
   readonly writes: readonly TableRowChange[]
+  /**
+   * Links a statement to the last earlier one of its transaction whose writes it sees, by their
+   * `execute` events. The links skip whatever was rolled back to a savepoint.
+   */
+  readonly predecessors: readonly { readonly event: number; readonly previous: number }[]
   readonly cuts: readonly RecordingCut[]
 }
 

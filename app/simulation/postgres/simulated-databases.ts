@@ -63,6 +63,7 @@ import {
 import { StorageLimit } from './storage-limit.ts'
 import { isBinaryParam } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, PgNotification, QueryResult } from './wire/response-parser.ts'
+import { WriteLog } from './write-log.ts'
 
 export interface SimulatedDatabasesOptions {
   readonly databases: readonly PreparedDatabase[]
@@ -155,7 +156,7 @@ export class SimulatedDatabases
 {
   readonly timers: DatabaseTimeoutHost<PendingStatement> = this
   readonly changes: TableRowChange[] = []
-  readonly writes: TableRowChange[] | null
+  readonly writeLog: WriteLog | null
   readonly pageHistory = new PageHistory()
   readonly #sim: SimulationContext
   readonly #databases = new Map<string, DatabaseWithFaultState>()
@@ -196,7 +197,7 @@ export class SimulatedDatabases
     this.#prepared = options.databases
     this.#clients = new DatabaseClients(sim, this.#databases)
     this.#keepsHistory = options.history
-    this.writes = options.keepsWrites ? [] : null
+    this.writeLog = options.keepsWrites ? new WriteLog() : null
     for (const database of options.databases) this.#addPrimary(database, options)
   }
 
@@ -741,7 +742,7 @@ export class SimulatedDatabases
       const { table, examined } = job.largestRead
       sim.metrics.tableReads.set(row, { table, examined, returned: rows })
     }
-    if (this.writes !== null) this.#keepWrites(job)
+    if (this.writeLog !== null) this.#keepWrites(job)
     if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
     const commits = this.#commits.get(databaseName)
     commits?.record(job, sim.now, row, sim.recorder.count, findHandler(job))
@@ -756,12 +757,13 @@ export class SimulatedDatabases
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
   }
 
-  #keepWrites({ writtenRows, error, control, databaseName }: PendingStatement): void {
+  #keepWrites(job: PendingStatement): void {
+    const { writtenRows = [], error, control, databaseName } = job
     const database = this.#prepared.find(({ name }) => name === databaseName)
-    if (!writtenRows || error !== null || control === 'gone' || !database) return
+    if (error !== null || control === 'gone' || !database) return
     const log = new RowChangeLog(createTableLocator(database.services, database.isShared))
     log.add(writtenRows)
-    for (const row of log.commit()) this.writes!.push({ event: this.#sim.recorder.count, ...row })
+    this.writeLog!.record(job, this.#sim.recorder.count, log.commit())
   }
 
   changed(rows: readonly CommittedRowChange[], _job: PendingStatement): void {

@@ -29,6 +29,7 @@ import { mentionsCurrvalOrLastval } from '../postgres/sql/infer-session-effects.
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
 import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
 import { migrationTimeUs, type PostgresTransport } from '../postgres/wire/transport-interface.ts'
+import type { WriteLog } from '../postgres/write-log.ts'
 import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
 import { getDatabaseCosts, resolveReadReplicas } from './database-options.ts'
@@ -338,7 +339,7 @@ export interface StartableRun {
   readonly finalTableDefinitions: () => readonly TableDefinition[]
   readonly changes: readonly TableRowChange[]
   /** The rows that each statement wrote. Only a run with probes has them. */
-  readonly writes: readonly TableRowChange[]
+  readonly writeLog: WriteLog | null
 }
 
 /** Creates a run on prepared databases that the host has restored and reseeded. */
@@ -387,7 +388,7 @@ export function createStartableRun(
     shownTables: () => simulated?.finalTables.readDisplayTables() ?? {},
     finalTableDefinitions: () => simulated?.finalTables.listTableDefinitions() ?? [],
     changes: simulated?.changes ?? [],
-    writes: simulated?.writes ?? [],
+    writeLog: simulated?.writeLog ?? null,
   }
 }
 

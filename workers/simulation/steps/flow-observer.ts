@@ -94,7 +94,7 @@ export class FlowObserver implements StepObserver {
     this.#events.write([row, step])
   }
 
-  finish(): Omit<StepFlow, 'files' | 'sharedFiles' | 'writes'> {
+  finish(): Omit<StepFlow, 'files' | 'sharedFiles' | 'writes' | 'predecessors'> {
     return {
       kind: 'flow',
       counts: [...this.#tracker.counts],

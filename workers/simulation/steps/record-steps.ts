@@ -114,7 +114,8 @@ export async function recordSteps(
     ...observer.finish(),
     files: files.map((probes) => ({ ...probes, source: sources[probes.file]! })),
     sharedFiles: [...(probed.definition.spec.stepOver ?? [])],
-    writes: ready.writes,
+    writes: ready.writeLog?.writes ?? [],
+    predecessors: ready.writeLog?.predecessors ?? [],
   }
   if (!(observer instanceof OriginObserver)) return report(null, fingerprint, flow)
   const tables = { shapes: listTableDefinitions(prepared, ready), changes: ready.changes }

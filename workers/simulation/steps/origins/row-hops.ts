@@ -4,6 +4,7 @@ import {
   type ColumnReference,
   readSqlColumns,
   refersTo,
+  returnsRowsOf,
   type SqlExpression,
 } from '../../../../app/analysis/stepping/sql-columns.ts'
 import { missingValue } from '../value-reader.ts'
@@ -23,17 +24,6 @@ export function createCell(
 
 export function readCellText({ row, write, column }: CellFlow): string {
   return (write?.after ?? row.writes[0]?.before ?? row.cells)[column] ?? 'null'
-}
-
-/** Returns the write whose result another one replaced. */
-function findPreviousWrite(write: RowWrite): RowWrite | undefined {
-  const { row, before } = write
-  return row.writes
-    .slice(0, row.writes.indexOf(write))
-    .findLast(
-      ({ after, commit }) =>
-        (commit !== 0 || write.commit === 0) && JSON.stringify(after) === JSON.stringify(before),
-    )
 }
 
 function getParameters({ args: [first, second] }: CallFlow): Flow | undefined {
@@ -105,7 +95,8 @@ export function followResult(
   const sql = sent.run.steps.trace.name(event)
   const [field, index, name, ...rest] = path
   const query = findQuery(sent, call.at.step, (other) => other.event === event)
-  const outputs = field === 'rows' && name ? readSqlColumns(sql)?.outputs : undefined
+  const statement = field === 'rows' && name ? readSqlColumns(sql) : undefined
+  const outputs = statement?.outputs
   const output =
     outputs?.findLast((other) => other.name === name) ??
     outputs?.find((other) => other.name === '*')
@@ -113,7 +104,10 @@ export function followResult(
   const findCell = (reference: ColumnReference): Flow | undefined => {
     const columnName = reference.name === '*' ? name! : reference.name
     const owners = query.tables.filter(
-      ({ table, columns }) => refersTo(reference.table, table) && columns.includes(columnName),
+      ({ table, columns }) =>
+        returnsRowsOf(statement!, table) &&
+        refersTo(reference.table, table) &&
+        columns.includes(columnName),
     )
     // With `*`, the last of several columns of one name wins, which is not worth following.
     if (reference.name === '*' && owners.length > 1) return undefined
@@ -157,15 +151,13 @@ export function followCell(sent: SentCalls, cell: CellFlow): Hop[] {
   const findCell = ({ table: owner, name: other }: ColumnReference): Flow | undefined => {
     if (owner === 'excluded') return getParameter(getInserted(other))
     const isOwn = write.op === 'update' && refersTo(owner, table) && columns.includes(other)
-    return isOwn
-      ? createCell(call.at, row, findPreviousWrite(write), columns.indexOf(other))
-      : undefined
+    return isOwn ? createCell(call.at, row, write.previous, columns.indexOf(other)) : undefined
   }
   const isInsert = write.op === 'insert'
   const expression = isInsert ? getInserted(columns[column]!) : updated.get(columns[column]!)
   if (expression === undefined) {
     if (!isInsert && write.before![column] === write.after?.[column])
-      return [{ next: createCell(cell.at, row, findPreviousWrite(write), column) }]
+      return [{ next: createCell(cell.at, row, write.previous, column) }]
     return isInsert && values ? [{ ...stored, kind: 'default' }] : [stored, stopAtSql(call, sql)]
   }
   if (expression.text.toLowerCase() === 'default') return [{ ...stored, kind: 'default' }]
