@@ -234,7 +234,7 @@ async function breakLimit(board: Board, trial: string, id: string) {
   const { reason, breach } = promises.find((promise) => promise.id === id)!
   const { story, isConclusive } = breach!.failure!
   expect(isConclusive).toBe(false)
-  return { reason, hint: chooseHint('atMost', reason), rows: story.rows }
+  return { reason, hint: chooseHint({ kind: 'atMost' }, reason), rows: story.rows }
 }
 
 const changeTickets = (steps: Design['steps']) =>

@@ -6,6 +6,7 @@ import { formatColumn, isFinishedRule } from '../vocabulary/rule-options.ts'
 import { changesTable, findColumn, findColumnTable, listSteps } from '../vocabulary/step-options.ts'
 import { findUsedRead, isExclusive } from './analyze-steps.ts'
 import { fillTemplate } from './check-model.ts'
+import { describeMissingStep } from './describe-missing-step.ts'
 import { planModel } from './plan-model.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep, StepAspect } from './plan-types.ts'
 import { type PromiseKind, promiseTexts } from './promise-texts.ts'
@@ -15,6 +16,8 @@ export interface ModelPromise {
   readonly id: string
   readonly kind: PromiseKind
   readonly rule?: ModelRule
+  /** The hint for a rule of which an operation changes only one side. */
+  readonly missingStep?: string
   readonly operation?: string
   readonly step?: string
   readonly aspect?: StepAspect
@@ -131,7 +134,11 @@ export function listModelPromises(
     .filter((rule) => isFinishedRule(model, rule))
     .map((rule) => {
       const { kind, values } = describeRule(model, rule)
-      return { ...create(rule.id, kind, values), rule }
+      return {
+        ...create(rule.id, kind, values),
+        rule,
+        missingStep: describeMissingStep(model, rule),
+      }
     })
   const hasSteps = plan.operations.some(({ steps }) => steps.length > 0)
   return hasSteps ? [...rules, ...own, ...general.map((kind) => create(kind, kind, {}))] : []

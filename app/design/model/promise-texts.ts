@@ -187,7 +187,11 @@ const limitHints: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Returns the advice for a promise that has broken for this reason. */
-export function chooseHint(kind: PromiseKind, reason = ''): string {
+export function chooseHint(
+  { kind, missingStep }: { readonly kind: PromiseKind; readonly missingStep?: string },
+  reason = '',
+): string {
+  if (missingStep !== undefined) return missingStep
   const hints = kind === 'atMost' || kind === 'atMostInPeriod' ? limitHints : []
   return hints.find(([pattern]) => pattern.test(reason))?.[1] ?? promiseTexts[kind].hint
 }

@@ -28,7 +28,7 @@ export function formatPromiseReport(
       : (model.operations.find(({ id }) => id === operation)?.name ?? 'The whole system'),
   )
   const lines = promises.flatMap(({ name, status, probes, reason, breach }, index) => {
-    const hint = chooseHint(offered[index]!.kind, reason)
+    const hint = chooseHint(offered[index]!, reason)
     const heading = groups[index] === groups[index - 1] ? [] : ['', groups[index]!]
     if (status === 'untested') return [...heading, `  – ${name}`, `    Not tested. ${reason}`]
     if (breach === undefined) {

@@ -193,7 +193,7 @@ function BreachLinks(props: {
       </div>
       {showsHint && (
         <small lang="en">
-          <CodeText text={chooseHint(promise.kind, findResult(test, promise)?.reason)} />{' '}
+          <CodeText text={chooseHint(promise, findResult(test, promise)?.reason)} />{' '}
           {lab && <a href={`#${lab}`}>{getLabTitle(catalogueStore.get().catalogue, lab)}</a>}
         </small>
       )}
