@@ -179,6 +179,7 @@ async function buildWorkers() {
       noExternal: [
         '@babel/parser',
         'diff',
+        'entities',
         'marked',
         'minisearch',
         'pend',

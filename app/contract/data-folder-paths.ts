@@ -24,6 +24,7 @@ export const jsonLinesFiles: readonly string[] = [
   'history.jsonl',
   'interviews.jsonl',
   'marks.jsonl',
+  'notebook-anchors.jsonl',
   'notebook-files.jsonl',
   'notebooks.jsonl',
   'results.jsonl',

@@ -23,9 +23,10 @@ export const isMark = (value: unknown): value is Mark => mark.safeParse(value).s
 
 export const markMethods = {
   listMarks: {
-    params: z.strictObject({}),
-    result: z.object({ marks: z.array(mark) }),
-    says: 'Returns the user’s highlights with their notes, including the removed ones.',
+    /** `asStored` omits the search for moved passages, which has to parse the notebooks. */
+    params: z.strictObject({ asStored: z.boolean().optional() }),
+    result: z.object({ marks: z.array(mark), notFound: z.array(z.string()) }),
+    says: 'Returns the user’s highlights with their notes, including the removed ones. In a notebook, `source` is where the passage is now, and `notFound` has the IDs of those that are gone.',
   },
   saveMark: {
     params: z.strictObject({ mark, baseHash: z.string().nullable().optional() }),

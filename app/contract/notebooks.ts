@@ -16,7 +16,14 @@ const choice = labIdSchema.nullable().optional()
 
 const record = z
   .discriminatedUnion('kind', [
-    z.object({ kind: z.literal('notebook'), ...stamp, name, isRemoved: z.boolean() }),
+    z.object({
+      kind: z.literal('notebook'),
+      ...stamp,
+      name,
+      isRemoved: z.boolean(),
+      /** Set if the user knows that the removal deletes the copy, which 0.7.0 did not do. */
+      deletesCopy: z.boolean().optional(),
+    }),
     z.object({ kind: z.literal('position'), ...stamp, section: id }),
     z.object({ kind: z.literal('pairing'), ...stamp, section: id, choice }),
   ])
@@ -32,11 +39,25 @@ const copy = z.object({
   path: name,
   text: z.string().nullable(),
   sections: z.record(z.string(), id),
+  /** Set if the file is in an Obsidian vault. */
+  vault: z.object({ strictLineBreaks: z.boolean() }).optional(),
+  /** True if the folder could be read but no longer had this file. */
+  isMissing: z.boolean().optional(),
 })
 /** A line of `notebook-files.jsonl`. */
 export type NotebookFile = z.infer<typeof copy>
 export const isNotebookFile = (value: unknown): value is NotebookFile =>
   copy.safeParse(value).success
+
+const anchor = z.object({
+  ...stamp,
+  section: id,
+  keys: z.record(z.string(), z.array(z.string()).readonly()),
+})
+/** A line of `notebook-anchors.jsonl`, with the hashes by which a section is recognized. */
+export type NotebookAnchor = z.infer<typeof anchor>
+export const isNotebookAnchor = (value: unknown): value is NotebookAnchor =>
+  anchor.safeParse(value).success
 
 const page = createTitledObjectSchema('NotebookPage', {
   name,
@@ -51,12 +72,17 @@ const page = createTitledObjectSchema('NotebookPage', {
       heading: z.string(),
       level: z.int(),
       markdown: z.string(),
+      /** The HTML is untrusted, so a window must rebuild it from the elements that it allows. */
+      html: z.string(),
+      headingHtml: z.string(),
       lab: z.string().nullable(),
       choice,
     }),
   ),
   /** True if the original cannot be read, so that the text is the stored copy. */
   isCopy: z.boolean(),
+  /** The files that are gone from the folder, and whose copies remain. */
+  deletedFiles: z.array(name),
   warnings: z.array(z.string()),
 })
 export type NotebookPage = z.infer<typeof page>
@@ -64,8 +90,11 @@ export type NotebookPage = z.infer<typeof page>
 export const notebookMethods = {
   listNotebooks: {
     params: z.strictObject({}),
-    result: z.object({ notebooks: z.array(z.object({ id, name })) }),
-    says: 'Lists the files and folders of notes that the user has opened.',
+    result: z.object({
+      notebooks: z.array(z.object({ id, name })),
+      keptCopies: z.array(z.object({ id, name })),
+    }),
+    says: 'Lists the files and folders of notes that the user has opened, and the removed ones whose copies were kept.',
   },
   addNotebook: {
     params: z.strictObject({
@@ -77,7 +106,8 @@ export const notebookMethods = {
         }),
       ]),
     }),
-    result: z.object({ id }),
+    /** `section` is set if the notes are part of a folder that is already open. */
+    result: z.object({ id, section: id.optional() }),
     says: 'Copies the notes that the user chose or dropped in the desktop window, or uploaded in a browser.',
   },
   openNotebook: {
@@ -89,6 +119,16 @@ export const notebookMethods = {
     params: z.strictObject({ record }),
     result: z.object({}),
     says: 'Saves a position or a pairing, or removes a notebook from Study or restores it.',
+  },
+  listOnlyCopies: {
+    params: z.strictObject({ notebook: id }),
+    result: z.object({ files: z.array(name) }),
+    says: 'Lists the files of a notebook whose originals cannot be read.',
+  },
+  deleteNotebookCopies: {
+    params: z.strictObject({ notebook: id, files: z.array(name).optional() }),
+    result: z.object({}),
+    says: 'Deletes the copies of these files, also from backups. Without `files`, it deletes the whole notebook if that is still removed.',
   },
   readNotebookImage: {
     params: z.strictObject({ notebook: id, file: name, source: name }),

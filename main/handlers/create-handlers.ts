@@ -160,7 +160,6 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     ...createCourseHandlers(options.catalogue, options.study.courses),
     ...createGuideHandlers(options.catalogue, options.study.guides, options.supervisor),
     ...createNotebookHandlers(options.study, () => options.catalogue.getPairingIndex()),
-    listMarks: () => ({ marks: options.study.marks.all() }),
     saveMark: ({ mark, baseHash }) => options.study.saveMark(mark, baseHash).then(() => ({})),
     find: (params) => searchService.find(params),
     ...createImportExportHandlers(

@@ -4,7 +4,7 @@ import { createOrreryError } from '../../app/contract/errors.ts'
 import type { importExportMethods, SkippedFile } from '../../app/contract/import-export.ts'
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { BeforeImportHook } from '../transfer/before-import-hook.ts'
-import { createDataExport, listDataFiles, readLatestBytes } from '../transfer/data-export.ts'
+import { createDataExport, listDataFiles, readExportedBytes } from '../transfer/data-export.ts'
 import { type ImportContext, UserDataImportJob } from '../transfer/data-import.ts'
 import {
   createExportTooLargeError,
@@ -42,7 +42,7 @@ function createSingleFileHandlers(
     },
     readDataFile: ({ file }) => {
       try {
-        return { text: decodeDataFile(file, readLatestBytes(folder, file)) }
+        return { text: decodeDataFile(file, readExportedBytes(folder, file)) }
       } catch {
         return { text: null }
       }

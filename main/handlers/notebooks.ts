@@ -1,76 +1,42 @@
-import { randomUUID } from 'node:crypto'
-import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { decodeNotes, NotesFileError } from '../../app/content/notebook/decode-notes.ts'
+import { decodeNotes } from '../../app/content/notebook/decode-notes.ts'
 import { pairSections } from '../../app/content/notebook/pair-sections.ts'
 import type { PairingIndex } from '../../app/content/search/pairing-index.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
-import type { notebookMethods } from '../../app/contract/notebooks.ts'
+import { createOrreryError, OrreryError } from '../../app/contract/errors.ts'
+import type { NotebookPage, notebookMethods } from '../../app/contract/notebooks.ts'
 import { takeGrantedPath } from '../notebooks/granted-paths.ts'
-import { type FilePage, listPages } from '../notebooks/list-pages.ts'
-import { NotebookCopies, type OriginalFiles } from '../notebooks/notebook-copies.ts'
-import { listNotesFolder, type NotesFolder, readImage } from '../notebooks/notes-folder.ts'
+import type { FilePage } from '../notebooks/list-pages.ts'
+import { describeNotesProblem, NotebookLibrary } from '../notebooks/notebook-library.ts'
+import { listNotesFolder, readImage } from '../notebooks/notes-folder.ts'
+import type { OriginalFiles } from '../notebooks/originals-reader.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
-import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
 
-const describeProblem = (error: unknown): string =>
-  error instanceof NotesFileError
-    ? error.message
-    : `The notes could not be read: ${describeFsError(error)}.`
+const createNoCopyError = (): Error =>
+  createOrreryError('not-found', 'Orrery has no copy of these notes. Open them again from Study.')
 
 export function createNotebookHandlers(
-  { notebooks: records, notebookFiles, notebookSources: sources }: StudyStore,
+  study: StudyStore,
   getIndex: () => PairingIndex,
-): Pick<ApiHandlers, keyof typeof notebookMethods> {
-  const copies = new NotebookCopies(notebookFiles)
-  const folders = new Map<string, NotesFolder>()
+): Pick<ApiHandlers, keyof typeof notebookMethods | 'listMarks'> {
+  const library = new NotebookLibrary(study)
+  const { copies, work, folders } = library
   const pairings = new WeakMap<FilePage, { choices: string; labs: (string | null)[] }>()
-  const listNotebooks = () => records.all().filter((record) => record.kind === 'notebook')
+  /** The notebooks whose removal a window of this process may still offer to undo. */
+  const undoable = new Set<string>()
+  const lastPaths = new Map<string, string>()
 
   async function readSource(
     { source }: ApiParams<'addNotebook'>,
     location: string | undefined,
   ): Promise<OriginalFiles> {
-    if ('grant' in source) return copies.readOriginals(await listNotesFolder(location!))
+    if ('grant' in source) return library.reader.read(await listNotesFolder(location!))
     return new Map(source.files.map((file) => [file.path, decodeNotes(file.path, file.bytes)]))
   }
 
-  /** Notes that have moved rejoin their copy, but only an identical file proves that they did. */
-  function findKnown(location: string | undefined, originals: OriginalFiles): string | undefined {
-    const ids = listNotebooks().map(({ notebook }) => notebook)
-    const texts = new Set([...originals.values()].map(({ text }) => text))
-    const hasMoved = (id: string): boolean =>
-      !existsSync(sources.find(id)?.location ?? '') &&
-      copies.list(id).filter(({ text }) => text && texts.has(text)).length >
-        copies.list(id).length / 2
-    return (
-      ids.find((id) => location && sources.find(id)?.location === location) ?? ids.find(hasMoved)
-    )
-  }
-
-  async function reload(notebook: string): Promise<OriginalFiles> {
-    const location = sources.find(notebook)?.location
-    if (location === undefined) return new Map()
-    try {
-      folders.set(notebook, await listNotesFolder(location))
-      return await copies.readOriginals(folders.get(notebook)!)
-    } catch (error) {
-      return new Map(isFileNotFoundError(error) ? [] : [['', { warning: describeProblem(error) }]])
-    }
-  }
-
-  function pair(notebook: string, page: FilePage) {
-    const chosen = new Map(
-      records
-        .all()
-        .flatMap((record) =>
-          record.kind === 'pairing' && record.notebook === notebook
-            ? [[record.section, record.choice] as const]
-            : [],
-        ),
-    )
+  function describeSections(notebook: string, page: FilePage): NotebookPage['sections'] {
+    const [contents, chosen] = [copies.read(notebook), work.listChoices(notebook)]
     const sections = [...page.ancestors, ...page.sections].map((section) => ({
       ...section,
       choice: chosen.get(section.id),
@@ -78,24 +44,46 @@ export function createNotebookHandlers(
     const choices = sections.map(({ choice }) => String(choice)).join()
     if (pairings.get(page)?.choices !== choices)
       pairings.set(page, { choices, labs: pairSections(getIndex(), sections) })
-    const { labs } = pairings.get(page)!
-    return sections
-      .map(({ line: _, ...section }, at) => ({ ...section, lab: labs[at]! }))
-      .slice(page.ancestors.length)
+    const labs = pairings.get(page)!.labs.slice(page.ancestors.length)
+    return page.sections.map((section, at) => {
+      const { id, heading, headingHtml, level, markdown } = section
+      const html = contents.getHtml(section)
+      return {
+        id,
+        heading,
+        headingHtml,
+        level,
+        markdown,
+        html,
+        lab: labs[at]!,
+        choice: chosen.get(id),
+      }
+    })
   }
 
   return {
-    listNotebooks: () => ({
-      notebooks: listNotebooks().flatMap(({ notebook: id, name, isRemoved }) =>
-        isRemoved ? [] : { id, name },
-      ),
-    }),
+    listNotebooks: async (_, { emit }) => {
+      // The app was closed while it offered to undo these removals.
+      for (const { notebook, isRemoved, deletesCopy } of library.list())
+        if (isRemoved && deletesCopy && !undoable.has(notebook))
+          await library
+            .deleteCopies(notebook)
+            .catch(({ message, detail }) => emit('notice', { message, detail }))
+      const all = library.list()
+      const describe = ({ notebook: id, name }: (typeof all)[number]) => ({ id, name })
+      return {
+        notebooks: all.filter(({ isRemoved }) => !isRemoved).map(describe),
+        keptCopies: all
+          .filter(({ isRemoved, deletesCopy }) => isRemoved && !deletesCopy)
+          .map(describe),
+      }
+    },
     addNotebook: async (params) => {
       const location = 'grant' in params.source ? takeGrantedPath(params.source.grant) : undefined
       const name =
         'name' in params.source ? params.source.name : path.basename(location!) || location!
       const originals = await readSource(params, location).catch((error) => {
-        throw createOrreryError('invalid', describeProblem(error))
+        throw createOrreryError('invalid', describeNotesProblem(error))
       })
       const files = [...originals.values()]
       if (files.every(({ text }) => text === undefined))
@@ -103,53 +91,66 @@ export function createNotebookHandlers(
           'invalid',
           files[0]?.warning ?? `${name} has no Markdown or text files. Choose another folder.`,
         )
-      const notebook = findKnown(location, originals) ?? randomUUID()
-      await Promise.all([
-        copies.update(notebook, originals),
-        records.add({
-          kind: 'notebook',
-          notebook,
-          name,
-          isRemoved: false,
-          at: new Date().toISOString(),
-        }),
-        location && sources.add({ notebook, location }),
-      ])
-      return { id: notebook }
+      return library.add(name, location, originals)
     },
     openNotebook: async ({ notebook, section }, { emit }) => {
-      const originals = await reload(notebook)
-      // The new text is in memory, so reading does not wait for the disk.
-      copies
-        .update(notebook, originals)
-        .catch(({ message, detail }) => emit('notice', { message, detail }))
-      const pages = copies.list(notebook).flatMap(listPages)
-      const { name } = listNotebooks().find((record) => record.notebook === notebook) ?? {}
-      if (name === undefined || pages.length === 0)
-        throw createOrreryError(
-          'not-found',
-          'Orrery has no copy of these notes. Open them again from Study.',
-        )
-      const position = records.find(`position ${notebook}`)
-      const wanted = section ?? (position?.kind === 'position' ? position.section : undefined)
-      const found = pages.find(({ sections }) => sections.some(({ id }) => id === wanted))
-      const page = found ?? pages[0]!
+      if (library.find(notebook) === undefined) throw createNoCopyError()
+      const { originals, problem } = await library.readOriginals(notebook)
+      // Another window may have removed the notes, and they must not be copied again.
+      const record = library.find(notebook)
+      if (record?.isRemoved === false)
+        library
+          .update(notebook, originals)
+          .catch(({ message, detail }) => emit('notice', { message, detail }))
+      const contents = copies.read(notebook)
+      const { pages, files } = contents
+      if (record === undefined || pages.length === 0) throw createNoCopyError()
+      const position = study.notebooks.find(`position ${notebook}`)
+      const wanted = section ?? (position?.kind === 'position' ? position.section : '')
+      const found = contents.getSection(wanted) ?? work.locateSections(notebook).get(wanted)
+      // If a save has removed the section, the reader stays in its file.
+      const page =
+        pages.find(({ sections }) => found && sections.includes(found)) ??
+        pages.find((other) => other.path === lastPaths.get(notebook)) ??
+        pages[0]!
+      lastPaths.set(notebook, page.path)
       const first = page.sections.find(({ markdown }) => markdown.trim()) ?? page.sections[0]!
+      const warnings = [...(originals ?? [])].flatMap(([file, { text, warning = [] }]) =>
+        text === undefined || file === page.path ? warning : [],
+      )
       return {
-        name,
+        name: record.name,
         pages: pages.map(({ path, part, sections }) => ({ path, part, section: sections[0]!.id })),
         page: pages.indexOf(page),
-        section: found ? wanted! : first.id,
-        sections: pair(notebook, page),
-        isCopy: originals.get(page.path)?.text === undefined,
-        warnings: [...originals].flatMap(([file, { text, warning = [] }]) =>
-          text === undefined || file === page.path ? warning : [],
-        ),
+        section: (found ?? first).id,
+        sections: describeSections(notebook, page),
+        isCopy: originals?.get(page.path)?.text === undefined,
+        deletedFiles: files.filter(({ isMissing }) => isMissing).map((file) => file.path),
+        warnings: warnings.concat(problem ?? []),
       }
     },
     saveNotebookRecord: async ({ record }) => {
-      await records.add(record)
+      if (record.kind === 'notebook') undoable.add(record.notebook)
+      await Promise.all([
+        study.notebooks.add(record),
+        record.kind !== 'position' && work.remember(record.notebook),
+      ])
       return {}
+    },
+    listOnlyCopies: async ({ notebook }) => ({ files: await library.listOnlyCopies(notebook) }),
+    deleteNotebookCopies: async ({ notebook, files }) => {
+      if (files !== undefined || library.find(notebook)?.isRemoved)
+        await library.deleteCopies(notebook, files)
+      return {}
+    },
+    listMarks: ({ asStored }) => {
+      try {
+        if (!asStored) return work.locateMarks()
+      } catch (error) {
+        // The highlights must appear even if the copies of the notes cannot be read.
+        if (!(error instanceof OrreryError)) throw error
+      }
+      return { marks: study.marks.all(), notFound: [] }
     },
     readNotebookImage: async ({ notebook, file, source }) => ({
       url: folders.has(notebook) ? await readImage(folders.get(notebook)!, file, source) : null,

@@ -20,6 +20,18 @@ test('finds text that was written after the previous search started', async () =
     await client.saveFile({ lab: 'queue', file: 'broker.ts', text: '// for mira' })
     await search('')
     expect((await search('mira')).sort()).toEqual(['own code queue', 'own note outbox'])
+
+    const files = [{ path: 'okapi.md', bytes: new TextEncoder().encode('# Zebras\nAnd **gnus**.') }]
+    const { id: notebook } = await client.addNotebook({ source: { name: 'zoo', files } })
+    await search('')
+    for (const word of ['okapi', 'zebras', 'gnus'])
+      expect(await search(word)).toEqual(['own note null'])
+    const at = new Date().toISOString()
+    await client.saveNotebookRecord({
+      record: { kind: 'notebook', notebook, name: 'zoo', isRemoved: true, at },
+    })
+    await search('')
+    expect(await search('gnus')).toEqual([])
   } finally {
     await orrery.close()
   }

@@ -24,6 +24,8 @@ import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import type { GlossaryTerm } from '../../app/model/lab/glossary.ts'
+import { listSearchableFiles } from '../notebooks/notebook-documents.ts'
+import { NotebookLibrary } from '../notebooks/notebook-library.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import {
@@ -73,6 +75,8 @@ export class SearchService {
   #isScheduled = false
   /** The indexing of user content, which starts with each search. */
   #userIndexing: Promise<void> | null = null
+  /** Set while the user's notebooks are indexed, which can take seconds. */
+  #notebookIndexing: Promise<void> | null = null
 
   constructor(catalogue: LabRepository, files: UserFiles, study: StudyStore, user: UserState) {
     this.#catalogue = catalogue
@@ -112,6 +116,8 @@ export class SearchService {
     }
     this.#userIndexing ??= this.#indexUserContent()
     await Promise.all([this.#userIndexing, Promise.race([labs, setTimeout(initialIndexWaitMs)])])
+    if (this.#notebookIndexing)
+      await Promise.race([this.#notebookIndexing, setTimeout(initialIndexWaitMs)])
     // Partial results must include the open lab, because its hits rank first.
     const openLab = this.#labs.find(({ id }) => id === lab)
     if (!this.#isComplete && openLab !== undefined) await this.#indexLab(openLab)
@@ -128,7 +134,7 @@ export class SearchService {
     })
     const hits = course === undefined ? found : groupHitsByKind(found, query, 'course')
     // A query that looks like a typo may match a lab that has not been indexed yet.
-    const isWhole = this.#isComplete
+    const isWhole = this.#isComplete && this.#notebookIndexing === null
     return { hits: hits.filter(({ suggestion }) => isWhole || suggestion === undefined), isWhole }
   }
 
@@ -205,7 +211,20 @@ export class SearchService {
     return this.#updateIndex(`lab ${id}`, source, createDocuments)
   }
 
+  async #indexNotebooks(): Promise<void> {
+    const files = listSearchableFiles(new NotebookLibrary(this.#study))
+    await this.#removeStale('notebook ', new Set(files.map(({ key }) => key)))
+    for (const { key, version, createDocuments } of files)
+      await this.#updateIndex(`notebook ${key}`, version, createDocuments)
+  }
+
   async #indexUserContent(): Promise<void> {
+    // Notes that cannot be read are reported when the user opens them.
+    this.#notebookIndexing ??= this.#indexNotebooks()
+      .catch(() => {})
+      .finally(() => {
+        this.#notebookIndexing = null
+      })
     const designs = this.#study.boards.listOwn().flatMap((id) => {
       const model = this.#study.boards.readOwn(id).board?.model
       return model ? createOwnDesignDocument(id, model) : []

@@ -1,4 +1,6 @@
 /** Reads the learner's original files. Nothing in Orrery writes to them. */
+
+import { existsSync } from 'node:fs'
 import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import {
@@ -6,6 +8,8 @@ import {
   notebookLimits,
   notesFilePattern,
 } from '../../app/content/notebook/decode-notes.ts'
+import { imageFilePattern } from '../../app/content/notebook/displayed-html.ts'
+import type { VaultSettings } from '../../app/content/notebook/split-sections.ts'
 
 export interface NotesFolder {
   /** The chosen folder, or the one that contains the chosen file. */
@@ -13,17 +17,26 @@ export interface NotesFolder {
   /** The paths are relative to `root` and use slashes. */
   readonly notes: readonly string[]
   readonly images: readonly string[]
+  readonly vault: VaultSettings | undefined
 }
 
-const imagePattern = /\.(png|jpe?g|gif|webp|avif|bmp|svg)$/i
 const maxImageBytes = 16 << 20
 const maxEntries = 200_000
+
+/** Returns the settings of the Obsidian vault that contains a file or a folder, if one does. */
+async function readVaultSettings(location: string): Promise<VaultSettings | undefined> {
+  const [folder, parent] = [path.join(location, '.obsidian'), path.dirname(location)]
+  if (!existsSync(folder)) return parent === location ? undefined : readVaultSettings(parent)
+  const settings = await readFile(path.join(folder, 'app.json'), 'utf8').catch(() => '')
+  return { strictLineBreaks: /"strictLineBreaks"\s*:\s*true/.test(settings) }
+}
 
 /** Skips hidden entries, `node_modules`, and symbolic links. */
 export async function listNotesFolder(location: string): Promise<NotesFolder> {
   const name = path.basename(location)
+  const vault = await readVaultSettings(location)
   if (!(await stat(location)).isDirectory())
-    return { root: path.dirname(location), notes: [name], images: [] }
+    return { root: path.dirname(location), notes: [name], images: [], vault }
   const [folders, notes, images]: [string[], string[], string[]] = [[''], [], []]
   let entryCount = 0
   for (const folder of folders) {
@@ -32,7 +45,7 @@ export async function listNotesFolder(location: string): Promise<NotesFolder> {
       if (entry.name.startsWith('.') || entry.name === 'node_modules') continue
       if (entry.isDirectory()) folders.push(`${folder}${entry.name}/`)
       else if (entry.isFile() && notesFilePattern.test(entry.name)) notes.push(folder + entry.name)
-      else if (imagePattern.test(entry.name)) images.push(folder + entry.name)
+      else if (imageFilePattern.test(entry.name)) images.push(folder + entry.name)
     }
     entryCount += entries.length
     if (notes.length > notebookLimits.files || entryCount > maxEntries) {
@@ -44,7 +57,7 @@ export async function listNotesFolder(location: string): Promise<NotesFolder> {
       )
     }
   }
-  return { root: location, notes, images }
+  return { root: location, notes, images, vault }
 }
 
 /** Looks beside the note, in the root, and then for the name in any subfolder, as a wiki does. */
@@ -53,7 +66,7 @@ export async function readImage(
   file: string,
   source: string,
 ): Promise<string | null> {
-  const type = imagePattern.exec(source)?.[1]?.toLowerCase()
+  const type = imageFilePattern.exec(source)?.[1]?.toLowerCase()
   const wanted = source.replaceAll('\\', '/')
   if (type === undefined) return null
   const candidates = [

@@ -1,24 +1,17 @@
 /** Stores the estimates and results of design challenges in `challenges.jsonl`. */
 import path from 'node:path'
 import type { ApiResult } from '../../app/contract/api.ts'
-import { type ChallengeRecord, isChallengeRecord } from '../../app/contract/challenges.ts'
+import type { ChallengeRecord } from '../../app/contract/challenges.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
+import { entryTypes } from './entry-types.ts'
 import type { NotifyUser } from './json-file.ts'
 import { JsonLinesFile } from './jsonl-file.ts'
-
-const getKey = (record: ChallengeRecord): string =>
-  [
-    record.kind,
-    record.challenge,
-    record.stage,
-    record.kind === 'result' && [record.passed, 'board' in record],
-  ].join()
 
 export class ChallengeRecordStore {
   readonly #lines: JsonLinesFile<ChallengeRecord>
 
   constructor(folder: string, writer: AtomicWriter, notify?: NotifyUser) {
-    const entry = { label: 'Your challenge results', isValid: isChallengeRecord, getKey }
+    const entry = entryTypes['challenges.jsonl']
     this.#lines = new JsonLinesFile(path.join(folder, 'challenges.jsonl'), entry, writer, notify)
   }
 

@@ -33,6 +33,24 @@ export function decodeFileLines(content: Buffer): DecodedLine[] {
   return lines
 }
 
+/** Joins lines, and keeps the bytes of the damaged ones. */
+export const encodeFileLines = (lines: readonly DecodedLine[]): Buffer =>
+  Buffer.concat(
+    lines.map(({ text, isDamaged }) => Buffer.from(`${text}\n`, isDamaged ? 'latin1' : 'utf8')),
+  )
+
+/** Returns whether a line starts a JSON object and ends before that object does. */
+export function isUnfinishedObject(line: string): boolean {
+  if (!line.startsWith('{')) return false
+  let [depth, isInString] = [0, false]
+  for (const [symbol] of line.matchAll(/\\.|["{}]/g)) {
+    if (symbol === '"') isInString = !isInString
+    else if (!isInString && symbol === '{') depth++
+    else if (!isInString && symbol === '}' && --depth === 0) return false
+  }
+  return true
+}
+
 /** Converts UTF-16 to UTF-8. A character that cannot be decoded becomes NUL and stays damaged. */
 function toUtf8(bytes: Buffer): Buffer {
   const encoding = detectTextEncoding(bytes)

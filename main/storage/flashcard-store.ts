@@ -1,30 +1,24 @@
 import path from 'node:path'
 import { z } from 'zod'
-import { type CourseRecord, isCourseRecord } from '../../app/contract/courses.ts'
+import type { FileSavedEvent } from '../../app/contract/api.ts'
+import type { CourseRecord } from '../../app/contract/courses.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
-import { type ExerciseResult, isExerciseResult } from '../../app/contract/exercises.ts'
-import { type GuideRecord, isGuideRecord } from '../../app/contract/guides.ts'
-import { type InterviewRecord, isInterviewRecord } from '../../app/contract/interviews.ts'
-import { isMark, type Mark } from '../../app/contract/marks.ts'
-import {
-  isNotebookFile,
-  isNotebookRecord,
-  type NotebookFile,
-  type NotebookRecord,
-} from '../../app/contract/notebooks.ts'
-import { isCardReview, isStudyCard, type StudyCard } from '../../app/contract/study.ts'
+import type { ExerciseResult } from '../../app/contract/exercises.ts'
+import type { GuideRecord } from '../../app/contract/guides.ts'
+import type { InterviewRecord } from '../../app/contract/interviews.ts'
+import type { Mark } from '../../app/contract/marks.ts'
+import type { NotebookAnchor, NotebookFile, NotebookRecord } from '../../app/contract/notebooks.ts'
+import type { StudyCard } from '../../app/contract/study.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
-import { formatInterviewWork } from '../../app/progress/interview/format-interview-work.ts'
 import type { FlashcardReview } from '../../app/progress/study/spaced-repetition.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { BoardStore } from './board-store.ts'
 import { ChallengeRecordStore } from './challenge-records.ts'
+import { entryTypes, type JsonLinesEntryType } from './entry-types.ts'
 import type { NotifyUser } from './json-file.ts'
-import { type JsonLinesEntryType, JsonLinesFile } from './jsonl-file.ts'
+import { JsonLinesFile } from './jsonl-file.ts'
+import { deleteNotesFromBackups, matchNotes } from './removed-notes.ts'
 import { createRecordSaver, type SaveRecord } from './save-record.ts'
-
-const getInterviewKey = ({ challenge, startedAt }: InterviewRecord): string =>
-  `${challenge} ${startedAt}`
 
 const notebookSource = z.object({ notebook: z.string(), location: z.string() })
 type NotebookSource = z.infer<typeof notebookSource>
@@ -40,11 +34,13 @@ export class StudyStore {
   readonly marks: JsonLinesFile<Mark>
   readonly notebooks: JsonLinesFile<NotebookRecord>
   readonly notebookFiles: JsonLinesFile<NotebookFile>
+  readonly notebookAnchors: JsonLinesFile<NotebookAnchor>
   /** Exports and imports omit these paths, so an import cannot make Orrery read a folder. */
   readonly notebookSources: JsonLinesFile<NotebookSource>
   readonly boards: BoardStore
   readonly challenges: ChallengeRecordStore
 
+  readonly #folder: string
   readonly #writer: AtomicWriter
   readonly #saveRecord: SaveRecord
 
@@ -56,82 +52,66 @@ export class StudyStore {
   ) {
     const openFile = <Value extends object>(file: string, entryType: JsonLinesEntryType<Value>) =>
       new JsonLinesFile(path.join(folder, file), entryType, writer, notify)
+    this.#folder = folder
     this.#writer = writer
     this.#saveRecord = createRecordSaver(folder, writer, broadcast)
     this.boards = new BoardStore(folder, writer, notify, broadcast)
     this.challenges = new ChallengeRecordStore(folder, writer, notify)
-    this.reviews = openFile('reviews.jsonl', {
-      label: 'Your card reviews',
-      isValid: isCardReview,
-    })
-    this.cards = openFile('cards.jsonl', { label: 'Your custom cards', isValid: isStudyCard })
-    this.courses = openFile('courses.jsonl', {
-      label: 'Your course progress records',
-      isValid: isCourseRecord,
-      getKey: ({ kind, course, chapter, section }) =>
-        kind === 'read' ? `${course} ${chapter} ${section}` : course,
-    })
-    this.guides = openFile('guides.jsonl', {
-      label: 'Your guide answers',
-      isValid: isGuideRecord,
-      getKey: ({ kind, guide, question }) => (kind === 'answer' ? `${guide} ${question}` : guide),
-    })
-    this.interviews = openFile('interviews.jsonl', {
-      label: 'Your interviews',
-      isValid: isInterviewRecord,
-      getKey: getInterviewKey,
-    })
-    this.marks = openFile('marks.jsonl', {
-      label: 'Your highlights',
-      isValid: isMark,
-      getKey: ({ id }) => id,
-    })
-    this.notebooks = openFile('notebooks.jsonl', {
-      label: 'The pairings of your notes',
-      isValid: isNotebookRecord,
-      getKey: (record) =>
-        `${record.kind} ${record.notebook}${record.kind === 'pairing' ? ` ${record.section}` : ''}`,
-    })
-    this.notebookFiles = openFile('notebook-files.jsonl', {
-      label: 'The copies of your notes',
-      isValid: isNotebookFile,
-      getKey: (file) => `${file.notebook} ${file.path}`,
-    })
+    this.reviews = openFile('reviews.jsonl', entryTypes['reviews.jsonl'])
+    this.cards = openFile('cards.jsonl', entryTypes['cards.jsonl'])
+    this.results = openFile('results.jsonl', entryTypes['results.jsonl'])
+    this.courses = openFile('courses.jsonl', entryTypes['courses.jsonl'])
+    this.guides = openFile('guides.jsonl', entryTypes['guides.jsonl'])
+    this.interviews = openFile('interviews.jsonl', entryTypes['interviews.jsonl'])
+    this.marks = openFile('marks.jsonl', entryTypes['marks.jsonl'])
+    this.notebooks = openFile('notebooks.jsonl', entryTypes['notebooks.jsonl'])
+    this.notebookFiles = openFile('notebook-files.jsonl', entryTypes['notebook-files.jsonl'])
+    this.notebookAnchors = openFile('notebook-anchors.jsonl', entryTypes['notebook-anchors.jsonl'])
     this.notebookSources = openFile('consent/notebooks.jsonl', {
       label: 'The locations of your notes',
       isValid: (value): value is NotebookSource => notebookSource.safeParse(value).success,
       getKey: ({ notebook }) => notebook,
     })
-    this.results = openFile('results.jsonl', {
-      label: 'Your exercise results',
-      isValid: isExerciseResult,
-    })
   }
 
   /** `baseHash` identifies the version that the change started from. */
   saveInterview(record: InterviewRecord, baseHash?: string | null): Promise<void> {
-    const stored = this.interviews.find(getInterviewKey(record))
     const lab = challengeLabPrefix + record.challenge
-    return this.#saveRecord({
-      subject: { lab, file: 'interviews.jsonl', kind: 'interview' },
-      baseHash,
-      stored: stored && formatInterviewWork(stored),
-      changed: formatInterviewWork(record),
-      formatStored: () => `${JSON.stringify(stored)}\n`,
-      write: () => this.interviews.add(record),
-    })
+    const subject = { lab, file: 'interviews.jsonl', kind: 'interview' } as const
+    return this.#saveWork(this.interviews, entryTypes[subject.file], record, { subject, baseHash })
   }
 
   saveMark(mark: Mark, baseHash?: string | null): Promise<void> {
-    const stored = this.marks.find(mark.id)
+    const subject = { lab: mark.subject, file: 'marks.jsonl', kind: 'mark' } as const
+    return this.#saveWork(this.marks, entryTypes[subject.file], mark, { subject, baseHash })
+  }
+
+  #saveWork<Value extends object>(
+    file: JsonLinesFile<Value>,
+    type: JsonLinesEntryType<Value>,
+    value: Value,
+    edit: { subject: FileSavedEvent; baseHash: string | null | undefined },
+  ): Promise<void> {
+    const stored = file.find(type.getKey!(value))
     return this.#saveRecord({
-      subject: { lab: mark.subject, file: 'marks.jsonl', kind: 'mark' },
-      baseHash,
-      stored: stored?.note ?? null,
-      changed: mark.note,
+      ...edit,
+      stored: stored && type.formatWork!(stored),
+      changed: type.formatWork!(value),
       formatStored: () => `${JSON.stringify(stored)}\n`,
-      write: () => this.marks.add(mark),
+      write: () => file.add(value),
     })
+  }
+
+  /** Deletes every stored version of a notebook, or of some of its files. */
+  async deleteNotes(notebook: string, files?: readonly string[]): Promise<void> {
+    const matches = matchNotes([notebook], files)
+    const readRecord = (): string => JSON.stringify(this.notebooks.find(`notebook ${notebook}`))
+    const record = readRecord()
+    await this.notebookFiles.removeLines(matches)
+    deleteNotesFromBackups(this.#folder, this.#writer, matches)
+    // The record goes last, because it keeps the text out of exports if a step above fails. It
+    // stays if the user has opened the notes again in the meantime.
+    if (files === undefined && readRecord() === record) await this.notebooks.removeLines(matches)
   }
 
   /** Resolves when every pending write has completed or failed. */

@@ -134,6 +134,25 @@ test.each([
   expect(open().all()).toEqual([...entries, { id: 10, text: 'added' }])
 })
 
+test.each([
+  ['at the end of a small file', 1, Buffer.from('{"lab":"re'), ''],
+  ['inside a character', 1_000, first.subarray(0, first.indexOf('ö') + 1), ''],
+  ['after an inner object', 1_000, Buffer.from('{"a":"\\"}","b":{}'), ''],
+  ['before later lines', 1_000, Buffer.from('{"lab":"re'), `\n${first}`],
+])('sets aside an append that ended %s, and says so once', async (_, count, remains, later) => {
+  const intact = first.toString().repeat(count)
+  writeFileSync(file, Buffer.concat([Buffer.from(intact), remains, Buffer.from(later)]))
+  const notices: string[] = []
+  for (let start = 0; start < 2; start++) {
+    const study = new StudyStore(folder, undefined, (message) => notices.push(message))
+    expect(study.reviews.all()).toHaveLength(later ? count + 1 : count)
+    await study.flush()
+  }
+  expect(notices).toEqual([expect.stringContaining('A save to reviews.jsonl was interrupted.')])
+  expect(readBackups()).toEqual([Buffer.concat([remains, Buffer.from('\n')])])
+  expect(readFileSync(file, 'utf8')).toBe(intact + later.trimStart())
+})
+
 test('replaces a custom card that has the same question', async () => {
   const { cards } = new StudyStore(folder)
   const card = (question: string, answer: string) => ({ lab: 'retry', question, answer })

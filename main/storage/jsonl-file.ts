@@ -5,22 +5,17 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { AtomicWriter, type PreparedWrite } from './atomic-writer.ts'
-import { backUpDamagedFile } from './backup-copies.ts'
-import { type DecodedLine, decodeFileLines } from './decode-damaged-files.ts'
+import { backUpDamagedFile, findBackupPath } from './backup-copies.ts'
+import {
+  type DecodedLine,
+  decodeFileLines,
+  encodeFileLines,
+  isUnfinishedObject,
+} from './decode-damaged-files.ts'
+import type { JsonLinesEntryType } from './entry-types.ts'
 import { getFileStamp } from './file-stamp.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import type { NotifyUser } from './json-file.ts'
-
-export interface JsonLinesEntryType<Value> {
-  /** The name of the file's contents in error messages, such as `Your card reviews`. */
-  readonly label: string
-  isValid(value: unknown): value is Value
-  /**
-   * A later line overrides an earlier one with the same key. Such entries need a time in `at`, by
-   * which an import orders them.
-   */
-  getKey?(value: Value): string
-}
 
 interface Line<Value> {
   readonly text: string
@@ -55,6 +50,8 @@ export class JsonLinesFile<Value extends object> {
   #overriddenBytes = 0
   /** True if the file has lines that are not text, which the next write drops. */
   #needsBackup = false
+  /** The remains of interrupted appends, which the next write moves to a file of their own. */
+  #unfinished: DecodedLine[] = []
   #lastNotice = ''
 
   constructor(
@@ -129,6 +126,14 @@ export class JsonLinesFile<Value extends object> {
     return removed.value
   }
 
+  /** Rewrites the file without the matching lines, whether or not they are valid entries. */
+  removeLines(matches: (line: string) => boolean): Promise<void> {
+    const apply = (): void => {
+      for (const [key, { text }] of this.#lines) if (matches(text)) this.#lines.delete(key)
+    }
+    return this.#save({ apply })
+  }
+
   /** Resolves when every pending write has completed or failed. */
   flush(): Promise<void> {
     return this.#writer.flush()
@@ -174,6 +179,10 @@ export class JsonLinesFile<Value extends object> {
     this.#reloadIfChanged()
     change.apply()
     this.#changes.add(change)
+    return this.#scheduleWrite()
+  }
+
+  #scheduleWrite(): Promise<void> {
     return this.#writer.save(this.#file, {
       read: () => this.#format(),
       prepare: () => this.#prepareWrite(),
@@ -185,6 +194,9 @@ export class JsonLinesFile<Value extends object> {
     if (this.#readError !== null) throw new Error(this.#readError)
     if (this.#needsBackup) backUpDamagedFile(this.#file, this.#notify)
     this.#needsBackup = false
+    if (this.#unfinished.length > 0)
+      this.#writer.writeNow(findBackupPath(this.#file), encodeFileLines(this.#unfinished))
+    this.#unfinished = []
     const changes = [...this.#changes]
     const added = changes.flatMap(({ line }) => line ?? [])
     // The file is compacted when half of it is overridden.
@@ -227,14 +239,31 @@ export class JsonLinesFile<Value extends object> {
     this.#lines.clear()
     this.#overriddenBytes = 0
     const skipped: DecodedLine[] = []
-    for (const line of decodeFileLines(bytes))
-      if (line.isDamaged || !this.#setLine(line.text)) skipped.push(line)
+    const lines = decodeFileLines(bytes)
+    // Only a large file is appended to, and version 0.7.0 wrote further lines after the remains.
+    const canBeInterrupted = (line: DecodedLine): boolean =>
+      bytes.length >= minAppendBytes ||
+      (line === lines.at(-1) && !line.isDamaged && bytes.at(-1) !== 0x0a)
+    this.#unfinished = []
+    for (const line of lines) {
+      const key = Symbol()
+      if (!line.isDamaged && this.#setLine(line.text, key)) continue
+      if (canBeInterrupted(line) && isUnfinishedObject(line.text)) {
+        this.#lines.delete(key)
+        this.#unfinished.push(line)
+      } else skipped.push(line)
+    }
     this.#needsBackup = skipped.some(({ isDamaged }) => isDamaged)
     // A file in UTF-16 contains NUL bytes.
     const canAppend = !this.#needsBackup && bytes.at(-1) === 0x0a && !bytes.includes(0)
-    this.#appendAt = canAppend ? bytes.length : 0
+    this.#appendAt = canAppend && this.#unfinished.length === 0 ? bytes.length : 0
     for (const change of this.#changes) change.apply()
-    const notice = describeSkippedLines(path.basename(this.#file), skipped)
+    // The writer retries a failed write by itself.
+    if (this.#unfinished.length > 0) this.#scheduleWrite().catch(() => {})
+    const name = path.basename(this.#file)
+    const interruption = `A save to ${name} was interrupted. Orrery keeps the complete lines, and moves the unfinished one to a backup beside the file.`
+    const notice =
+      `${this.#unfinished.length > 0 ? interruption : ''} ${describeSkippedLines(name, skipped)}`.trim()
     if (notice !== '' && notice !== this.#lastNotice) this.#notify(notice, this.#file)
     this.#lastNotice = notice
   }

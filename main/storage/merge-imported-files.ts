@@ -1,15 +1,15 @@
 /** Merges an imported file with the existing file of the same name. */
 import type { ImportConflictChoice } from '../../app/contract/import-export.ts'
-import { isStudyCard } from '../../app/contract/study.ts'
 import { type Json, labProgressSchema } from '../../app/model/protocol/input-schemas.ts'
-import { getStudyCardKey } from '../../app/progress/study/spaced-repetition.ts'
 import {
   type DecodedLine,
   decodeFileLines,
   decodeLooseJson,
+  encodeFileLines,
   isJsonObject,
   type JsonObject,
 } from './decode-damaged-files.ts'
+import { entryTypes, type JsonLinesEntryType } from './entry-types.ts'
 
 /** Returns the readable part of a file that should hold a JSON object, or null if there is none. */
 export function readJsonObject(bytes: Buffer): JsonObject | null {
@@ -41,47 +41,77 @@ export function mergeJsonObjects(
   return Object.fromEntries(merged)
 }
 
-/** Omits the cards that would replace an existing one, because a card does not record its time. */
-export function omitConflictingCards(
-  existing: Buffer,
-  added: readonly DecodedLine[],
-): DecodedLine[] {
-  const keys = new Set(decodeFileLines(existing).map(getCardKey))
-  keys.delete(null)
-  return added.filter((line) => !keys.has(getCardKey(line)))
+interface KeyedLine {
+  readonly line: DecodedLine
+  readonly key?: string
+  readonly work?: string | null
+  readonly isRemoved?: boolean
 }
 
-/** Returns the imported lines that the existing file does not have, each one once. */
-export function findNewImportedLines(existing: Buffer | null, imported: Buffer): DecodedLine[] {
-  const known = new Set(existing === null ? [] : decodeFileLines(existing).map(({ text }) => text))
-  return decodeFileLines(imported).filter(({ text }) => !known.has(text) && known.add(text))
+function describeLine(type: JsonLinesEntryType<unknown> | undefined, line: DecodedLine): KeyedLine {
+  const value = parseJsonLineObject(line)
+  if (!type?.isValid(value)) return { line }
+  if (type.getUndatedKey) return { line, key: type.getUndatedKey(value), work: line.text }
+  return {
+    line,
+    key: type.getKey?.(value),
+    work: type.formatWork?.(value),
+    isRemoved: value.isRemoved === true,
+  }
 }
 
 /**
- * Adds lines to a JSON Lines file and sorts the entries by date. Damaged lines go to the end, where
- * they cannot affect the detection of the file's encoding.
+ * Returns the existing lines that stay and the imported lines to add. If the user's work in an
+ * entry differs, only the chosen side keeps that entry, whichever is newer.
  */
-export function mergeImportedJsonLines(
+export function chooseLines(
   file: string,
-  existing: Buffer,
-  added: readonly DecodedLine[],
-): Buffer {
-  let kept = decodeFileLines(existing)
-  if (file === 'cards.jsonl') {
-    // A lab has one card per question, so an imported card replaces the existing one.
-    const replaced = new Set(added.map(getCardKey).filter((key) => key !== null))
-    kept = kept.filter((line) => !replaced.has(getCardKey(line) ?? ''))
+  existing: Buffer | null,
+  imported: Buffer,
+  onConflict: ImportConflictChoice,
+): { kept: DecodedLine[]; added: DecodedLine[] } {
+  const types: Readonly<Record<string, JsonLinesEntryType<unknown>>> = entryTypes
+  const read = (bytes: Buffer): KeyedLine[] =>
+    decodeFileLines(bytes).map((line) => describeLine(types[file], line))
+  const [ours, theirs] = [existing ? read(existing) : [], read(imported)]
+  const [ourLatest, theirLatest] = [findLatest(ours), findLatest(theirs)]
+  const hasConflict = ({ key }: KeyedLine): boolean => {
+    const [own, other] = [ourLatest.get(key), theirLatest.get(key)]
+    if (key === undefined || own === undefined || other === undefined) return false
+    return own.work !== other.work || own.isRemoved !== other.isRemoved
   }
-  const lines = [...kept, ...added]
+  const kept = ours.filter((entry) => onConflict === 'keep' || !hasConflict(entry))
+  const known = new Set(kept.map(({ line }) => line.text))
+  const added = theirs
+    .filter((entry) => onConflict === 'replace' || !hasConflict(entry))
+    .filter((entry) => !isOverriddenWork(entry, theirLatest))
+    .filter(({ line }) => !known.has(line.text) && known.add(line.text))
+  return {
+    kept: kept
+      .filter((entry) => types[file]?.getUndatedKey || !isOverriddenWork(entry, ourLatest))
+      .map(({ line }) => line),
+    added: added.map(({ line }) => line),
+  }
+}
+
+const findLatest = (lines: readonly KeyedLine[]): Map<string | undefined, KeyedLine> =>
+  new Map(lines.map((entry) => [entry.key, entry]))
+
+/** Sorting by date would revive such a line if the clock was set back after it was written. */
+const isOverriddenWork = (entry: KeyedLine, latest: ReturnType<typeof findLatest>): boolean =>
+  entry.work !== undefined && latest.get(entry.key) !== entry
+
+/**
+ * Joins the lines of a JSON Lines file in the order of their dates. Damaged lines go to the end,
+ * where they cannot affect the detection of the file's encoding.
+ */
+export function joinLinesByDate(lines: readonly DecodedLine[]): Buffer {
   const dated = lines
     .filter(({ isDamaged }) => !isDamaged)
-    .map((line) => ({ text: line.text, at: getDate(line) }))
+    .map((line) => ({ ...line, at: getDate(line) }))
     .sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
   const damaged = lines.filter(({ isDamaged }) => isDamaged)
-  return Buffer.concat([
-    Buffer.from(dated.map(({ text }) => `${text}\n`).join('')),
-    Buffer.from(damaged.map(({ text }) => `${text}\n`).join(''), 'latin1'),
-  ])
+  return encodeFileLines([...dated, ...damaged])
 }
 
 /** Returns the object in a line, or an empty object if the line does not hold one. */
@@ -97,9 +127,4 @@ export function parseJsonLineObject({ text, isDamaged }: DecodedLine): JsonObjec
 function getDate(line: DecodedLine): string {
   const { at } = parseJsonLineObject(line)
   return typeof at === 'string' ? at : ''
-}
-
-function getCardKey(line: DecodedLine): string | null {
-  const card = parseJsonLineObject(line)
-  return isStudyCard(card) ? getStudyCardKey(card) : null
 }

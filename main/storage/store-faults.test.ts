@@ -170,6 +170,17 @@ const stores: Readonly<Record<string, Store>> = {
       }),
     read: ({ study }) => findVersion(study.notebooks.all()),
   },
+  'notebook-anchors.jsonl': {
+    format: null,
+    save: ({ study }, version) =>
+      study.notebookAnchors.add({
+        notebook: 'a',
+        section: 'b',
+        keys: {},
+        at: new Date(version).toISOString(),
+      }),
+    read: ({ study }) => findVersion(study.notebookAnchors.all()),
+  },
   'notebook-files.jsonl': {
     format: null,
     save: ({ study }, version) =>

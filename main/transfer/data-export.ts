@@ -14,8 +14,9 @@ import {
   temporaryFileSuffix,
 } from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
-import { describeFsError } from '../storage/fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
 import { readJsonObject } from '../storage/merge-imported-files.ts'
+import { notebookStorePattern, omitRemovedNotes } from '../storage/removed-notes.ts'
 import {
   createExportTooLargeError,
   encodeExport,
@@ -77,9 +78,20 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
 }
 
 /** Returns the latest content of a file, whether or not it is on disk yet. */
-export function readLatestBytes(folder: string, file: string): Buffer {
+function readLatestBytes(folder: string, file: string): Buffer {
   const text = listUnsavedChanges(folder).get(file)
   return typeof text === 'string' ? Buffer.from(text) : readFileSync(path.join(folder, file))
+}
+
+export function readExportedBytes(folder: string, file: string): Buffer {
+  const bytes = readLatestBytes(folder, file)
+  if (!notebookStorePattern.test(file)) return bytes
+  try {
+    return omitRemovedNotes(bytes, readLatestBytes(folder, 'notebooks.jsonl'))
+  } catch (error) {
+    if (isFileNotFoundError(error)) return bytes
+    throw error
+  }
 }
 
 export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
@@ -89,7 +101,7 @@ export function createDataExport(folder: string): { bytes: Buffer; omitted: Skip
   let totalBytes = 0
   for (const file of files) {
     try {
-      const bytes = readLatestBytes(folder, file)
+      const bytes = readExportedBytes(folder, file)
       totalBytes += bytes.length
       const name = chooseExportedName(folder, file, bytes)
       contents.set(name, bytes)

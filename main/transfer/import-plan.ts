@@ -11,10 +11,9 @@ import { parseNote } from '../../app/model/lab/parse-note.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
 import { isJsonObject } from '../storage/decode-damaged-files.ts'
 import {
-  findNewImportedLines,
-  mergeImportedJsonLines,
+  chooseLines,
+  joinLinesByDate,
   mergeJsonObjects,
-  omitConflictingCards,
   parseJsonLineObject,
   readJsonObject,
 } from '../storage/merge-imported-files.ts'
@@ -56,14 +55,13 @@ function planWithChoice(
   const unchanged = plan('unchanged', null)
   if (existing?.equals(imported)) return unchanged
   if (jsonLinesFiles.includes(file)) {
-    const added = findNewImportedLines(existing, imported)
-    const lines = keeps && file === 'cards.jsonl' ? omitConflictingCards(existing, added) : added
-    const hasCode = lines
+    const { kept, added } = chooseLines(file, existing, imported, onConflict)
+    const hasCode = added
       .map(parseJsonLineObject)
       .some(({ run, files }) => runHasCode(run) || isJsonObject(files))
     if (existing === null) return plan('added', imported, hasCode)
-    if (lines.length === 0) return unchanged
-    return plan('merged', mergeImportedJsonLines(file, existing, lines), hasCode)
+    if (added.length === 0) return unchanged
+    return plan('merged', joinLinesByDate([...kept, ...added]), hasCode)
   }
   if (jsonObjectFiles.includes(file)) {
     const importedObject = readJsonObject(imported)

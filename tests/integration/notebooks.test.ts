@@ -1,15 +1,9 @@
 /** Opens, edits, and moves a learner's notes, with the shipped labs to pair them with. */
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
-import { createNotebookHandlers } from '../../main/handlers/notebooks.ts'
-import { grantPath } from '../../main/notebooks/granted-paths.ts'
-import { StudyStore } from '../../main/storage/flashcard-store.ts'
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
 import { createDataExport } from '../../main/transfer/data-export.ts'
-import { readPairingIndex } from '../../workers/read-pairing-index.ts'
+import { caller, startSession } from './notebook-session.ts'
 
-const index = readPairingIndex('patterns')
 const text = `# Circuit breakers
 If payments is down, stop calling it. Half-open lets one call through.
 ## Our numbers
@@ -19,27 +13,11 @@ Ask on Thursday.
 # Message brokers
 They decouple producers and consumers, as RabbitMQ does.`
 
-const caller = { emit() {} } as never
-
-function setUp(files: Record<string, string | Buffer>) {
-  const root = mkdtempSync(path.join(tmpdir(), 'orrery-notebooks-'))
-  const at = (name: string) => path.join(root, name)
-  const study = new StudyStore(at('data'))
-  onTestFinished(() => study.flush().then(() => rmSync(root, { recursive: true })))
-  mkdirSync(at('notes/images'), { recursive: true })
-  for (const [name, content] of Object.entries(files)) writeFileSync(at(name), content)
-  const api = createNotebookHandlers(study, () => index)
-  const add = async (name: string) =>
-    (await api.addNotebook({ source: { grant: grantPath(at(name)) } }, caller)).id
-  const open = (notebook: string, section?: string) =>
-    api.openNotebook({ notebook, section }, caller)
-  return { at, api, add, open }
-}
 const listLabs = ({ sections }: { sections: { lab: string | null }[] }) =>
   sections.map(({ lab }) => lab)
 
 test('a pairing survives an edit, a renamed file, and a moved folder', async () => {
-  const { at, api, add, open } = setUp({ 'notes/a.md': text })
+  const { at, api, add, open } = startSession({ 'notes/a.md': text })
   const notebook = await add('notes')
   const page = await open(notebook)
   expect(listLabs(page)).toEqual(['circuit-breaker', 'circuit-breaker', null, 'message-queue'])
@@ -72,7 +50,7 @@ test('a pairing survives an edit, a renamed file, and a moved folder', async () 
 })
 
 test.each(['utf16le', 'latin1'] as const)('reads %s', async (encoding) => {
-  const { add, open } = setUp({ 'a.txt': Buffer.from(text, encoding) })
+  const { add, open } = startSession({ 'a.txt': Buffer.from(text, encoding) })
   const { sections, warnings } = await open(await add('a.txt'))
   expect([sections[2]!.heading, warnings.length]).toEqual([
     'Größe of the team',
@@ -82,7 +60,11 @@ test.each(['utf16le', 'latin1'] as const)('reads %s', async (encoding) => {
 
 test('refuses what it cannot read, and takes images only from the folder', async () => {
   const files = { 'big.md': 'a'.repeat(17 << 20), 'a.docx': 'PK\x03\x04\0', 'private.png': 'x' }
-  const { api, add, open } = setUp({ ...files, 'notes/a.md': text, 'notes/images/b.png': 'x' })
+  const { api, add, open } = startSession({
+    ...files,
+    'notes/a.md': text,
+    'notes/images/b.png': 'x',
+  })
   await expect(add('big.md')).rejects.toThrow('limit of 16 MB')
   await expect(add('a.docx')).rejects.toThrow('not a text file')
   await expect(add('notes/images')).rejects.toThrow('no Markdown or text files')
@@ -98,7 +80,7 @@ test('refuses what it cannot read, and takes images only from the folder', async
 
 test('a long section has several pages and loses no text', async () => {
   const long = 'One more line.\n\n'.repeat(25_000)
-  const { add, open } = setUp({ 'a.md': long })
+  const { add, open } = startSession({ 'a.md': long })
   const notebook = await add('a.md')
   const pages = await Promise.all(
     (await open(notebook)).pages.map(({ section }) => open(notebook, section)),
@@ -117,7 +99,7 @@ test('a neighbor supports a short section, and a table of contents has no lab', 
     'API gateway',
     'BFF design',
   ]
-  const { add, open } = setUp({
+  const { add, open } = startSession({
     'notes/a.md': `${links.map((title) => `- [${title}](#x)`).join('\n')}
 # Atomicity
 All writes of a txn commit, or none does.
@@ -127,3 +109,60 @@ Read committed, repeatable read, and serializable transactions prevent different
   const labs = listLabs(await open(await add('notes/a.md')))
   expect(labs).toEqual([null, 'acid-transactions', 'acid-transactions'])
 })
+
+test('a vault keeps its lines and embeds sections and blocks, one level deep', async () => {
+  const { add, open } = startSession({
+    'notes/.obsidian/app.json': '{}',
+    'notes/a.md': 'One\nTwo\n\n![[Retry#Backoff]] ![[Retry#^cap]] ![[slides.pdf]]',
+    'notes/sub/Retry.md':
+      '# Backoff\nWait. ![[a]]\n## Jitter\nVary it.\n# Limits\nOther text.\n\nStop at five. ^cap',
+  })
+  const { html } = (await open(await add('notes'))).sections[0]!
+  expect(html).toMatch(/^<p>One<br>\nTwo.*Wait.*Vary it.*Stop at five\.<.*slides.pdf<\/a>/s)
+  expect(html).not.toMatch(/Other text|Two.*Two/s)
+})
+
+test.each(['at once', 'after a restart'])(
+  'removed notes leave exports, and are deleted %s',
+  async (when) => {
+    const { root, at, api, add, open, write } = startSession({
+      'diary.md': 'A secret.',
+      'a.md': text,
+    })
+    const [notebook, kept] = [await add('diary.md'), await add('a.md')]
+    const copies = readFileSync(at('data/notebook-files.jsonl'), 'utf8')
+    write('data/backups/import-2027-01-01T00-00-00-000Z/notebook-files.jsonl', copies)
+    write(
+      'data/notebook-files.jsonl.as-it-was-2027-01-01T00-00-00-000Z',
+      copies.slice(0, copies.indexOf('secret') + 6),
+    )
+    const countCopies = (): number =>
+      readdirSync(at('data'), { recursive: true, encoding: 'utf8' }).filter(
+        (file) => file.includes('.jsonl') && readFileSync(at(`data/${file}`)).includes('secret'),
+      ).length
+    expect(await api.listOnlyCopies({ notebook }, caller)).toEqual({ files: [] })
+    rmSync(at('diary.md'))
+    expect(await api.listOnlyCopies({ notebook }, caller)).toEqual({ files: ['diary.md'] })
+
+    const removal = {
+      notebook,
+      name: 'diary.md',
+      isRemoved: true,
+      deletesCopy: true,
+      at: new Date().toISOString(),
+    }
+    await api.saveNotebookRecord({ record: { kind: 'notebook', ...removal } }, caller)
+    await api.listNotebooks({}, caller)
+    await api.deleteNotebookCopies({ notebook: kept }, caller)
+    const exported = createDataExport(at('data')).bytes.toString()
+    expect(exported).not.toMatch(/secret|diary/)
+    expect(exported).toContain('Ask on Thursday.')
+    expect(countCopies()).toBe(3)
+
+    if (when === 'at once') await api.deleteNotebookCopies({ notebook }, caller)
+    else await startSession({}, root).api.listNotebooks({}, caller)
+    write('diary.md', 'A secret.')
+    await expect(open(notebook)).rejects.toThrow('no copy')
+    expect(countCopies()).toBe(0)
+  },
+)

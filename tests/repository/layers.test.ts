@@ -40,7 +40,7 @@ const layers: readonly Layer[] = [
   // Only these files can use `diff`, because other files in their folder run inside the realm.
   { files: 'app/simulation/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/simulation/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
-  { files: 'app/content/notebook/', from: ['app/'], packages: ['marked'] },
+  { files: 'app/content/notebook/', from: ['app/'], packages: ['entities', 'marked'] },
   { files: 'app/content/lesson/', from: ['app/'], packages: ['diff', 'marked'] },
   {
     files: 'app/design/whiteboard/',

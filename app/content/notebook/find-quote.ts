@@ -12,7 +12,17 @@ export function findQuote(text: string, quote: string, before: string): [number,
     while (shared < before.length && before.at(-1 - shared) === text[at - 1 - shared]) shared++
     if (exact === null || shared > exact.shared) exact = { at, shared }
   }
-  return exact ? [exact.at, exact.at + quote.length] : alignWords(text, quote)
+  if (exact) return [exact.at, exact.at + quote.length]
+  return findWithoutSpaces(text, quote) ?? alignWords(text, quote)
+}
+
+/** The same words can be separated by a space, a line break, or the end of a block. */
+function findWithoutSpaces(text: string, quote: string): [number, number] | null {
+  const wanted = quote.replace(/\s/g, '')
+  const at = text.replace(/\s/g, '').indexOf(wanted)
+  if (at < 0 || wanted === '') return null
+  const offsets = [...text.matchAll(/\S/g)].map(({ index }) => index)
+  return [offsets[at]!, offsets[at + wanted.length - 1]! + 1]
 }
 
 /** Finds the best local alignment of the words, with the Smith–Waterman algorithm. */

@@ -1,4 +1,5 @@
-import { listParents, type TextSection } from './split-sections.ts'
+import { listParents } from './list-parents.ts'
+import type { TextSection } from './split-sections.ts'
 
 /** Returns several keys for each section, with the most specific first. */
 function listKeys(sections: readonly TextSection[]): string[][] {

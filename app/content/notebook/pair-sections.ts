@@ -1,6 +1,7 @@
 /** Chooses the lab for each section of a learner's notes. No pairing is better than a wrong one. */
 import type { PairingIndex, Weights } from '../search/pairing-index.ts'
-import { listParents, type TextSection } from './split-sections.ts'
+import { listParents } from './list-parents.ts'
+import type { TextSection } from './split-sections.ts'
 
 /** `choice` is the lab that the learner chose, or null if the learner removed the pairing. */
 type Section = TextSection & { readonly choice?: string | null | undefined }

@@ -1,4 +1,7 @@
-/** Splits a learner's Markdown or plain text at its headings, in linear time. */
+/** Divides the tokens of a learner's Markdown or plain text at its headings. */
+
+import { escapeHtml } from './displayed-html.ts'
+import { convertHtmlToText, type NotesBlock, TokenizedNotes } from './tokenized-notes.ts'
 
 export interface TextSection {
   /** The heading as plain text. */
@@ -10,85 +13,128 @@ export interface TextSection {
   readonly markdown: string
 }
 
-type Heading = Omit<TextSection, 'markdown'> & { readonly lineCount: number }
+export interface ParsedSection extends TextSection {
+  readonly headingHtml: string
+  /** The offsets of `markdown` in the tokenized text. A long section has several ranges. */
+  readonly ranges: readonly TextRange[]
+}
+
+export interface TextRange {
+  readonly start: number
+  readonly end: number
+}
+
+/** The settings of the Obsidian vault that contains a file. */
+export interface VaultSettings {
+  readonly strictLineBreaks: boolean
+}
+
+interface Heading extends TextRange {
+  readonly html: string
+  readonly level: number
+}
 
 const maxHeadingLength = 300
-const listOrBlockPattern = /^(\s|[-*+•>|<]|\d+[.)] )/
+/** A range ends with the first block after this length, or inside a block at the maximum. */
+const usualRangeLength = 60_000
+const maxRangeLength = 200_000
 
-/** Removes the markup, but keeps the text of links. */
-const toPlainHeading = (text: string): string =>
-  text
-    .replace(/\s#+\s*$|\{#[\w-]+\}\s*$|<\/?(?:a|b|i|u|em|strong|span|img|code)\b[^>]*>/g, '')
-    .replace(/\[\[(?:[^\]|]*\|)?([^\]]*)\]\]|!?\[([^\]]*)\]\([^)]*\)/g, '$1$2')
-    .replace(/(\*\*|__|[*`])(\S.*?)\1/g, '$2')
-    .replace(/\\(\W)/g, '$1')
-    .replaceAll('&amp;', '&')
-    .trim()
+const countLineBreaks = (text: string): number => text.split('\n').length - 1
 
-function countFrontMatterLines(lines: readonly string[]): number {
-  const start = lines.findIndex((line) => line.trim() !== '')
-  const mark = lines[start]?.trim() ?? ''
-  if (!/^(---|\+\+\+)$/.test(mark) || !/^[\w-]+ ?[:=]/.test(lines[start + 1] ?? '')) return 0
-  return lines.findIndex((line, index) => index > start && line.trim() === mark) + 1
+function readFrontMatter(text: string): string {
+  return /^\s*(---|\+\+\+) *\n[\w-]+ ?[:=][\s\S]*?\n *\1 *(?:\n|$)/.exec(text)?.[0] ?? ''
 }
 
-function findHeadings(lines: readonly string[], start: number): Heading[] {
-  const marked: Heading[] = []
-  const unmarked: Heading[] = []
-  let closing: RegExp | null = null
-  for (let at = start; at < lines.length; at++) {
-    const [text, next = ''] = [lines[at]!, lines[at + 1]]
-    if (closing !== null) {
-      if (closing.test(text)) closing = null
-      continue
+/** Omits the blocks inside `<details>`. An element that is never closed ends with its section. */
+function listUnfoldedBlocks(blocks: readonly NotesBlock[]): NotesBlock[] {
+  const unfolded: NotesBlock[] = []
+  const openedAt: number[] = []
+  for (const block of blocks) {
+    unfolded.push(block)
+    if (block.token.type === 'code' || block.token.type === 'space') continue
+    const tags = block.token.raw.matchAll(/`[^`\n]*`|<!--[\s\S]*?(?:-->|$)|<(\/?)details\b/gi)
+    for (const [, slash] of tags) {
+      if (slash === '') openedAt.push(unfolded.length)
+      else if (slash === '/') unfolded.length = openedAt.pop() ?? unfolded.length
     }
-    if (text.length > maxHeadingLength || text.trim() === '') continue
-    const add = (list: Heading[], heading: string, level: number, lineCount = 1): void =>
-      void list.push({ heading: toPlainHeading(heading), level, line: at + 1, lineCount })
-    const [, fence] = /^\s*(?:[-*+] |\d+\. )?(`{3,}(?=[^`]*$)|~{3,})/.exec(text) ?? []
-    const atx = /^ {0,3}(#{1,6})\s+(\S.*)/.exec(text)
-    const html = /^\s*<h([1-6])\b[^>]*>(.+)<\/h\1>\s*$/i.exec(text)
-    const startsBlock = at === start || lines[at - 1]!.trim() === ''
-    if (fence) closing = new RegExp(`^\\s*${fence}+\\s*$`)
-    else if (/^\s*<!--(?!.*-->)/.test(text)) closing = /-->/
-    else if (atx) add(marked, atx[2]!, atx[1]!.length)
-    else if (html) add(marked, html[2]!, Number(html[1]))
-    else if (startsBlock && /^(={2,}|-{3,})\s*$/.test(next) && !/^(\s|[-*+] |[>|<-])/.test(text))
-      add(marked, text, next[0] === '=' ? 1 : 2, 2)
-    else if (startsBlock && looksLikeHeading(text)) add(unmarked, text, 1)
   }
-  return marked.length > 0 ? marked : unmarked
+  return unfolded
 }
 
-/** In a file without marked headings, a short line that is not a sentence serves as one. */
-const looksLikeHeading = (text: string): boolean =>
-  /^\*\*[^*]+\*\*:?\s*$/.test(text) ||
-  (text.length <= 48 && !listOrBlockPattern.test(text) && /^\p{L}[^.,;=]*$/u.test(text))
+function findHeadings(notes: TokenizedNotes, blocks: readonly NotesBlock[]): Heading[] {
+  return blocks.flatMap(({ token, start }) => {
+    if (token.type !== 'heading' || token.text.length > maxHeadingLength) return []
+    if (token.text === '' || token.text.includes('\n')) return []
+    const html = notes.renderInline(token.text.replace(/\s*\{#[\w-]+\}$/, ''))
+    const end = start + token.raw.replace(/\n\s*$/, '').length + 1
+    return { html, level: token.depth, start, end }
+  })
+}
+
+/** In a file without headings, a short line without a link or a full sentence serves as one. */
+function guessHeadings(notes: TokenizedNotes, blocks: readonly NotesBlock[]): Heading[] {
+  return blocks.flatMap(({ token, start }) => {
+    const [line = ''] = token.raw.split('\n', 1)
+    if (token.type !== 'paragraph' || line.length > maxHeadingLength) return []
+    const isBold = /^\*\*[^*]+\*\*:?\s*$/.test(line)
+    if (!isBold && !/^\p{L}[^.,;=]{0,47}$/u.test(line)) return []
+    const html = notes.renderInline(line)
+    return html.includes('<a ') ? [] : { html, level: 1, start, end: start + line.length + 1 }
+  })
+}
+
+function divideRange(
+  text: string,
+  blocks: readonly NotesBlock[],
+  { start, end }: TextRange,
+): TextRange[] {
+  const ranges: TextRange[] = []
+  let from = start
+  while (end - from > usualRangeLength) {
+    const earliest = from + usualRangeLength
+    let cut = Math.min(end, blocks.find((block) => block.start >= earliest)?.start ?? end)
+    if (cut - from > maxRangeLength)
+      cut = from + (text.slice(from, earliest).lastIndexOf('\n') + 1 || usualRangeLength)
+    if (text.slice(cut, end).trim() === '') break
+    ranges.push({ start: from, end: cut })
+    from = cut
+  }
+  return [...ranges, { start: from, end }]
+}
 
 /** `name` is the name of the file, which titles any text before the first heading. */
-export function splitIntoSections(text: string, name: string): TextSection[] {
-  const lines = text.split(/\r\n?|\n/)
-  const start = countFrontMatterLines(lines)
+export function parseNotes(
+  source: string,
+  name: string,
+  vault?: VaultSettings,
+): { notes: TokenizedNotes; sections: ParsedSection[] } {
+  const normalized = source.replace(/\r\n?/g, '\n')
+  const frontMatter = readFrontMatter(normalized)
+  const text = normalized.slice(frontMatter.length)
+  const isPlainText = /\.te?xt$/i.test(name) && !/^#{2,6} /m.test(text)
+  const notes = new TokenizedNotes(text, isPlainText || vault?.strictLineBreaks === false)
+  const blocks = listUnfoldedBlocks(notes.blocks)
+  const marked = findHeadings(notes, blocks)
   const [, title = name.replace(/^.*[\\/]|\.\w+$/g, '')] =
-    /^title ?[:=] *["']?([^"\n]{0,300}[^"'\s])/m.exec(lines.slice(0, start).join('\n')) ?? []
-  const headings = [
-    { heading: title, level: 0, line: start + 1, lineCount: 0 },
-    ...findHeadings(lines, start),
+    /^title ?[:=] *["']?([^"\n]{0,300}[^"'\s])/m.exec(frontMatter) ?? []
+  const headings: Heading[] = [
+    { html: escapeHtml(title), level: 0, start: 0, end: 0 },
+    ...(marked.length > 0 || vault ? marked : guessHeadings(notes, blocks)),
   ]
-  const sections = headings.map(({ lineCount, ...heading }, index) => {
-    const end = (headings[index + 1]?.line ?? lines.length + 1) - 1
-    return { ...heading, markdown: lines.slice(heading.line - 1 + lineCount, end).join('\n') }
+  let line = 1 + countLineBreaks(frontMatter)
+  const sections = headings.map(({ html, level, start, end }, index): ParsedSection => {
+    line += countLineBreaks(text.slice(headings[index - 1]?.start, start))
+    const next = headings[index + 1]
+    const body = { start: end, end: Math.max(end, next ? next.start - 1 : text.length) }
+    return {
+      heading: convertHtmlToText(html),
+      headingHtml: html,
+      level,
+      line,
+      markdown: text.slice(body.start, body.end),
+      ranges: divideRange(text, blocks, body),
+    }
   })
-  return sections.length > 1 && sections[0]!.markdown.trim() === '' ? sections.slice(1) : sections
-}
-
-/** Returns the index of each section's parent, or -1. */
-export function listParents(sections: readonly Pick<TextSection, 'level'>[]): number[] {
-  const open: number[] = []
-  return sections.map(({ level }, index) => {
-    while (open.length > 0 && sections[open.at(-1)!]!.level >= level) open.pop()
-    const parent = open.at(-1) ?? -1
-    open.push(index)
-    return parent
-  })
+  const startsWithHeading = sections.length > 1 && sections[0]!.markdown.trim() === ''
+  return { notes, sections: startsWithHeading ? sections.slice(1) : sections }
 }

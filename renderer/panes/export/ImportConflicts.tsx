@@ -12,7 +12,19 @@ type Choices = Readonly<Record<string, ImportConflictChoice>>
 const getWorkPath = (file: string): string =>
   /^(?:boards|workspace|labs|bin|answers\/[^/]+)\/[^/]+/.exec(file)?.[0] ?? file
 
+const recordFiles = [
+  'cards',
+  'challenges',
+  'guides',
+  'interviews',
+  'marks',
+  'notebook-files',
+  'notebooks',
+] as const
+
 function describeWork(path: string): string | undefined {
+  const records = recordFiles.find((name) => path === `${name}.jsonl`)
+  if (records) return t(`data.conflictRecords.${records}`)
   const [folder = '', name = ''] = path.split('/')
   const id = name.replace(/@\d+$|\.md$/, '')
   const title = findLabTitle(folder === 'boards' ? `challenge-${id}` : id)

@@ -12,11 +12,13 @@ import { createStore, useStore } from '../../create-store.ts'
 
 export const markStore = createStore<{
   marks: ReadonlyMap<string, Mark>
+  /** The marks whose passages are no longer in the learner's notes. */
+  notFound: readonly string[]
   /** The mark whose note is open. */
   edited: string | null
   /** The mark to which the reader scrolls when its text appears. */
   wanted: string | null
-}>({ marks: new Map(), edited: null, wanted: null })
+}>({ marks: new Map(), notFound: [], edited: null, wanted: null })
 
 const drafts = new FileDraftTracker()
 const saveTimer = new SaveTimer(() => void flushMarks())
@@ -27,20 +29,33 @@ async function flushMarks(): Promise<void> {
 }
 registerSaveOnPageLeave(flushMarks)
 
+/** Finding moved passages parses the learner's notes, which must not delay a lesson. */
+let followsPassages = false
+
 async function reload(): Promise<void> {
   const readAt = drafts.startRead()
-  const stored = await getRpcClient().listMarks({})
+  const stored = await getRpcClient().listMarks({ asStored: !followsPassages })
   const marks = new Map(markStore.get().marks)
   for (const mark of stored.marks)
     if (drafts.accept(mark.id, mark.note, readAt)) marks.set(mark.id, mark)
-  markStore.set({ marks })
+  markStore.set({ marks, notFound: stored.notFound })
+}
+
+/** Updates the marks in the learner's notes with the sections that now have their passages. */
+export function followPassages(): void {
+  followsPassages = true
+  reload().catch(showError)
 }
 
 /** Returns the marks, and follows changes by other windows. A screen should call this once. */
 export function useMarks(): readonly Mark[] {
   useEffect(() => {
     reload().catch(showError)
-    return watchSavedWork({ drafts: [drafts], isDisplayed: ({ kind }) => kind === 'mark', reload })
+    return watchSavedWork({
+      drafts: [drafts],
+      isDisplayed: ({ kind }) => kind === 'mark',
+      reload,
+    })
   }, [])
   const marks = useStore(markStore, (state) => state.marks)
   return useMemo(() => [...marks.values()].filter(({ isRemoved }) => !isRemoved), [marks])

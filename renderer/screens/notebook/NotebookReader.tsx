@@ -3,23 +3,39 @@ import {
   formatNotebookUrlHash,
   parseNotebookUrlHash,
 } from '../../../app/content/notebook/notebook-url.ts'
-import { extractLinkDefinitions } from '../../../app/content/notebook/notes-to-html.ts'
+import {
+  createFileFinder,
+  findHeading,
+  splitLink,
+} from '../../../app/content/notebook/resolve-link.ts'
 import type { NotebookPage } from '../../../app/contract/notebooks.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
-import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { describeMarkSource } from '../../panes/marks/mark-ranges.ts'
+import { followPassages } from '../../panes/marks/mark-store.ts'
 import { useNoteScroll } from '../course/use-note-scroll.ts'
-import type { OutlineItem } from '../read/Outline.tsx'
 import { Reader } from '../read/Reader.tsx'
+import { CopyNotices } from './CopyNotices.tsx'
 import { NotebookText } from './NotebookText.tsx'
+import { namePage, outlineFiles, outlineHeadings } from './notebook-outline.ts'
 import { PairedStage } from './PairedStage.tsx'
-import { createLinkResolver, findHeading } from './resolve-link.ts'
 
-function namePage({ path, part }: NotebookPage['pages'][number]): string {
-  const name = path.replace(/\.\w+$/, '')
-  return part === 1 ? name : t('notebook.part', { name, part })
+/** The function returns undefined for a link that leads nowhere in the notebook. */
+function createLinkResolver(
+  notebook: string,
+  { pages, page, sections }: NotebookPage,
+): (href: string) => string | undefined {
+  const findFile = createFileFinder(pages)
+  return (href) => {
+    const { path, anchor } = splitLink(href)
+    if (path === '') {
+      const section = findHeading(sections, anchor)
+      return section && formatNotebookUrlHash(notebook, section.id)
+    }
+    const target = findFile(pages[page]!.path, path)
+    return target && `${formatNotebookUrlHash(notebook, target.section)}&heading=${anchor}`
+  }
 }
 
 /** One page of the learner's notes, beside the run that is paired with the selected section. */
@@ -31,7 +47,7 @@ export function NotebookReader(props: {
   const { notebook, page, onChange } = props
   const { sections, pages } = page
   const [selected, setSelected] = useState(
-    () => findHeading(page, location.hash.split('&heading=')[1]) ?? page.section,
+    () => findHeading(sections, location.hash.split('&heading=')[1])?.id ?? page.section,
   )
   const current = Math.max(
     0,
@@ -55,7 +71,11 @@ export function NotebookReader(props: {
     getRpcClient().saveNotebookRecord({
       record: { ...change, notebook, section: section.id, at: new Date().toISOString() },
     })
-  useEffect(() => holdNote(current, true), [])
+  useEffect(() => {
+    // Wide blocks have their final height only after they have been measured.
+    const frame = requestAnimationFrame(() => holdNote(current, true))
+    return () => cancelAnimationFrame(frame)
+  }, [])
   useEffect(() => {
     if (parseNotebookUrlHash(location.hash)?.notebook !== notebook) return
     history.replaceState(null, '', formatNotebookUrlHash(notebook, section.id))
@@ -63,46 +83,16 @@ export function NotebookReader(props: {
   }, [section.id])
 
   const [file, next] = [pages[page.page]!.path, pages[page.page + 1]]
-  const context = useMemo(() => {
-    const definitions = extractLinkDefinitions(sections.map(({ markdown }) => markdown).join('\n'))
-    const keepsLines = /\.te?xt$/i.test(file) && sections.every(({ level }) => level <= 1)
-    return {
-      notebook,
-      file,
-      definitions,
-      keepsLines,
-      resolveLink: createLinkResolver(notebook, page),
-    }
-  }, [page])
+  const context = useMemo(
+    () => ({ notebook, file, resolveLink: createLinkResolver(notebook, page) }),
+    [page],
+  )
+  // A save can move a highlighted passage to another section.
+  useEffect(followPassages, [page])
   const topLevel = Math.min(...sections.slice(1).map(({ level }) => level))
   const getDepth = (level: number): number => Math.min(3, Math.max(0, level - topLevel))
-  const headings = sections.map(
-    ({ id, heading, level, lab }, index): OutlineItem => ({
-      key: id,
-      label: heading,
-      depth: getDepth(level),
-      lead: lab && (
-        <span role="img" aria-label={t('notebook.hasRun')}>
-          <Icon name="figure" size={13} />
-        </span>
-      ),
-      target: () => select(index),
-      isCurrent: index === current,
-    }),
-  )
-  const files = pages.map(
-    (other, index): OutlineItem => ({
-      key: other.section,
-      label: namePage(other),
-      target: formatNotebookUrlHash(notebook, other.section),
-      ...(index === page.page && { isCurrent: true, children: headings }),
-    }),
-  )
-  const legend = (
-    <p className="notebook-legend row">
-      <Icon name="figure" size={13} /> {t('notebook.hasRun')}
-    </p>
-  )
+  const headings = outlineHeadings(page, current, select)
+  const items = pages.length > 1 ? outlineFiles(notebook, page, headings) : headings
   const text = (
     <div className="course-notes notebook note" data-pane="note">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
@@ -111,12 +101,8 @@ export function NotebookReader(props: {
           <h1 className="eyebrow">
             {t('notebook.label')} · {file}
           </h1>
-          {page.warnings.concat(page.isCopy ? t('notebook.isCopy') : []).map((warning) => (
-            <p key={warning} className="course-try" role="note">
-              {warning}
-            </p>
-          ))}
-          {sections.map(({ id, heading, level, markdown, lab }, index) => (
+          <CopyNotices {...props} />
+          {sections.map(({ id, heading, headingHtml, level, html, lab }, index) => (
             // biome-ignore lint/a11y/useKeyWithClickEvents: the outline and J also select it
             <section
               key={id}
@@ -130,8 +116,10 @@ export function NotebookReader(props: {
                 lab,
               )}
             >
-              <h2 data-depth={getDepth(level)}>{heading}</h2>
-              <NotebookText markdown={markdown} context={context} />
+              <h2 data-depth={getDepth(level)}>
+                <NotebookText html={headingHtml} context={context} />
+              </h2>
+              <NotebookText html={html} context={context} />
             </section>
           ))}
           {next && (
@@ -145,7 +133,7 @@ export function NotebookReader(props: {
   )
   return (
     <Reader
-      outline={{ title: page.name, items: pages.length > 1 ? files : headings, legend }}
+      outline={{ title: page.name, items, isTree: true }}
       text={text}
       stage={
         <PairedStage

@@ -1,29 +1,23 @@
 import { createElement, memo, type ReactNode, useEffect, useState } from 'react'
-import { convertNotesToHtml, displayedTags } from '../../../app/content/notebook/notes-to-html.ts'
+import { displayedTags } from '../../../app/content/notebook/displayed-html.ts'
+import { decodeLink } from '../../../app/content/notebook/resolve-link.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
-import { decodeLink } from './resolve-link.ts'
+import { WideBlock } from './WideBlock.tsx'
 
 interface FileContext {
   readonly notebook: string
   readonly file: string
-  readonly definitions: string
-  readonly keepsLines: boolean
   resolveLink(href: string): string | undefined
 }
 
-/** Shows a learner's Markdown. It rebuilds each element, so nothing in it runs or is fetched. */
-export const NotebookText = memo(
-  ({ markdown, context }: { markdown: string; context: FileContext }) => {
-    // The contents of a template are inert.
-    const template = document.createElement('template')
-    template.innerHTML = convertNotesToHtml(
-      `${context.definitions}\n\n${markdown}`,
-      context.keepsLines,
-    )
-    return renderChildren(template.content, context)
-  },
-)
+/** Shows a learner's notes. It rebuilds each element, so nothing in it runs or is fetched. */
+export const NotebookText = memo(({ html, context }: { html: string; context: FileContext }) => {
+  // The contents of a template are inert.
+  const template = document.createElement('template')
+  template.innerHTML = html
+  return renderChildren(template.content, context)
+})
 
 function renderChildren(parent: Node, context: FileContext): ReactNode[] {
   return [...parent.childNodes].map((node, key) => {
@@ -55,9 +49,15 @@ function renderChildren(parent: Node, context: FileContext): ReactNode[] {
           {children}
         </a>
       )
+    if (tag === 'pre' || tag === 'table')
+      return (
+        <WideBlock key={key} tag={tag} text={node.textContent}>
+          {children}
+        </WideBlock>
+      )
     const attributes = {
       ...(tag === 'details' && { open: node.hasAttribute('open'), 'data-searchable': true }),
-      ...((tag === 'pre' || tag === 'table') && { tabIndex: 0 }),
+      title: get('title') || undefined,
       start: get('start') || undefined,
       colSpan: get('colspan') || undefined,
       rowSpan: get('rowspan') || undefined,

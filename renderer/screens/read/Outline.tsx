@@ -1,25 +1,24 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { ProgressLegend } from '../study/ProgressMark.tsx'
 
 export interface OutlineItem {
   readonly key: string
   readonly label: string
-  /** Indents a subheading in a flat list. */
-  readonly depth?: number
   /** A number or a mark of progress. */
   readonly lead?: ReactNode
-  /** An address, or a function that moves within the text. */
-  readonly target: string | (() => void)
+  /** An address, or a function that moves within the text. A folder has none. */
+  readonly target?: string | (() => void)
   readonly isCurrent?: boolean
   readonly children?: readonly OutlineItem[] | undefined
 }
 
 export interface OutlineContent {
   readonly title: ReactNode
-  /** Explains the leads, if they are not marks of progress. */
-  readonly legend?: ReactNode
+  /** A tree has no marks of progress, and it is folded except around the current item. */
+  readonly isTree?: boolean
   readonly items: readonly OutlineItem[]
 }
 
@@ -65,6 +64,7 @@ export function OutlineBar(props: OutlineContent & { onExpand: (() => void) | un
 
 interface ListProps {
   readonly items: readonly OutlineItem[]
+  readonly isTree?: boolean
   readonly onChoose?: (() => void) | undefined
 }
 
@@ -81,44 +81,74 @@ function Contents(props: ListProps & OutlineContent) {
   }, [findPath(props.items)])
   return (
     <>
-      <div ref={list} className="outline-list">
+      <div ref={list} className="outline-list" data-tree={props.isTree}>
         <List {...props} />
       </div>
-      {props.legend ?? <ProgressLegend />}
+      {!props.isTree && <ProgressLegend />}
     </>
   )
 }
 
-function List({ items, onChoose }: ListProps) {
+function List({ items, isTree, onChoose }: ListProps) {
   return (
     <ol>
-      {items.map(({ key, label, depth, lead, target, isCurrent, children }) => {
-        const content = (
-          <>
-            {lead !== undefined && <span className="outline-lead num">{lead}</span>}
-            <span lang="en">{label}</span>
-          </>
-        )
-        const current = !isCurrent ? undefined : children ? 'page' : 'location'
-        const choose = () => {
-          onChoose?.()
-          if (typeof target === 'function') target()
-        }
-        return (
-          <li key={key} style={{ paddingLeft: depth && depth * 10 }}>
-            {typeof target === 'string' ? (
-              <a href={target} aria-current={current} onClick={choose}>
-                {content}
-              </a>
-            ) : (
-              <button type="button" aria-current={current} onClick={choose}>
-                {content}
-              </button>
-            )}
-            {children && <List items={children} onChoose={onChoose} />}
-          </li>
-        )
-      })}
+      {items.map((item) => (
+        <Item key={item.key} item={item} isTree={isTree} onChoose={onChoose} />
+      ))}
     </ol>
+  )
+}
+
+function Item({ item, isTree, onChoose }: Omit<ListProps, 'items'> & { item: OutlineItem }) {
+  const { label, lead, target, isCurrent = false, children } = item
+  // The learner's choice lasts until the reading position enters or leaves the item.
+  const [fold, setFold] = useState({ isCurrent, isOpen: isCurrent })
+  if (fold.isCurrent !== isCurrent) setFold({ isCurrent, isOpen: isCurrent })
+  const isOpen = !isTree || fold.isOpen
+  const toggle = (): void => setFold({ isCurrent, isOpen: !isOpen })
+  const arrow = <Icon name={isOpen ? 'down' : 'right'} size={12} />
+  const content = (
+    <>
+      {lead !== undefined && <span className="outline-lead num">{lead}</span>}
+      <span lang="en">{label}</span>
+    </>
+  )
+  const isAncestor = isTree ? isOpen && children?.some((child) => child.isCurrent) : children
+  const current = !isCurrent ? undefined : isAncestor ? 'page' : 'location'
+  const choose = (): void => {
+    onChoose?.()
+    if (typeof target === 'function') target()
+  }
+  return (
+    <li>
+      {target === undefined && (
+        <button type="button" aria-current={current} aria-expanded={isOpen} onClick={toggle}>
+          <span className="outline-fold">{arrow}</span>
+          {content}
+        </button>
+      )}
+      {isTree && children && target !== undefined && (
+        <button
+          type="button"
+          className="outline-fold"
+          aria-label={t('notebook.headingsOf', { name: label })}
+          aria-expanded={isOpen}
+          onClick={toggle}
+        >
+          {arrow}
+        </button>
+      )}
+      {typeof target === 'string' && (
+        <a href={target} aria-current={current} onClick={choose}>
+          {content}
+        </a>
+      )}
+      {typeof target === 'function' && (
+        <button type="button" aria-current={current} onClick={choose}>
+          {content}
+        </button>
+      )}
+      {children && isOpen && <List items={children} isTree={isTree} onChoose={onChoose} />}
+    </li>
   )
 }

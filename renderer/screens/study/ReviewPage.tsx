@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import { findCardsReviewedToday } from '../../../app/progress/study/spaced-repetition.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -7,7 +8,7 @@ import { updatePreferences, usePreference } from '../../base/store/preferences.t
 import { useStore } from '../../create-store.ts'
 import { MarkDialog } from '../../panes/marks/MarkDialog.tsx'
 import { MarkList } from '../../panes/marks/MarkList.tsx'
-import { useMarks } from '../../panes/marks/mark-store.ts'
+import { followPassages, useMarks } from '../../panes/marks/mark-store.ts'
 import { exportCardsToAnki } from './anki-export.ts'
 import { DueCardsSummary } from './DueCardsSummary.tsx'
 import { flashcardStore, startReviewRound } from './flashcard-store.ts'
@@ -24,6 +25,7 @@ import { useDueCards } from './use-due-cards.ts'
 export function ReviewPage() {
   const missed = useMissedSubjects()
   const marks = useMarks()
+  useEffect(followPassages, [])
   const presets = useSheetPresets().filter(({ labs }) => labs.length > 0)
   const hasDueCards = useDueCards().length > 0
   return (

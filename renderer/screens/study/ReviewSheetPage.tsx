@@ -15,7 +15,7 @@ import { listChaptersWithLabs } from '../../base/store/chapters.ts'
 import { useStore } from '../../create-store.ts'
 import { waitForStillFigures } from '../../panes/figure/StillFigure.tsx'
 import { MarkList } from '../../panes/marks/MarkList.tsx'
-import { useMarks } from '../../panes/marks/mark-store.ts'
+import { followPassages, useMarks } from '../../panes/marks/mark-store.ts'
 import { LabReviewSheet } from './LabReviewSheet.tsx'
 import { useMissedSubjects } from './missed-subjects.ts'
 import { pageLocationStore } from './page-location.ts'
@@ -55,6 +55,7 @@ function LoadedPage({
 }) {
   const subjects = new Map(useSubjects().subjects.map((subject) => [subject.id, subject]))
   const marks = useMarks()
+  useEffect(followPassages, [])
   const unpaired = marks.filter(({ subject }) => subject === '')
   const missed = useMissedSubjects()
   const [showsDetails, setShowsDetails] = useState(false)

@@ -46,6 +46,9 @@ export async function openPaletteTarget(
     case 'course':
       location.hash = formatCourseUrlHash(target)
       return
+    case 'notebook':
+      location.hash = target.source
+      return
     case 'mark':
       return showMark(target)
     case 'interview':
@@ -77,7 +80,10 @@ function resumeLab(lab: string): void {
 }
 
 async function openLocation(
-  location: Exclude<Destination<SearchHitLocation>, { kind: 'course' | 'interview' | 'mark' }>,
+  location: Exclude<
+    Destination<SearchHitLocation>,
+    { kind: 'course' | 'interview' | 'mark' | 'notebook' }
+  >,
   sentence: string,
 ): Promise<void> {
   if (location.kind === 'card') return showFlashcard(location)

@@ -16,8 +16,8 @@ declare global {
 }
 
 async function addNotebook(source: ApiParams<'addNotebook'>['source']): Promise<void> {
-  const { id } = await getRpcClient().addNotebook({ source })
-  location.hash = formatNotebookUrlHash(id)
+  const { id, section } = await getRpcClient().addNotebook({ source })
+  location.hash = formatNotebookUrlHash(id, section)
 }
 
 /** A browser reveals no paths, so it sends the contents. */

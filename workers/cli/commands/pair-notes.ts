@@ -6,7 +6,7 @@ import {
   requireNotesFileSize,
 } from '../../../app/content/notebook/decode-notes.ts'
 import { pairSections } from '../../../app/content/notebook/pair-sections.ts'
-import { splitIntoSections } from '../../../app/content/notebook/split-sections.ts'
+import { parseNotes } from '../../../app/content/notebook/split-sections.ts'
 import { readPairingIndex } from '../../read-pairing-index.ts'
 import { UsageError } from '../args/usage-error.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
@@ -26,7 +26,7 @@ export async function executePairNotesCommand(
   { pair: file, json }: { readonly pair: string; readonly json: boolean },
 ): Promise<number> {
   const { text, warning } = readNotes(file)
-  const parts = splitIntoSections(text, file)
+  const parts = parseNotes(text, file).sections
   const labs = pairSections(readPairingIndex(folder), parts)
   const sections = parts.map(({ heading, level }, at) => ({ heading, level, lab: labs[at] }))
   const lines = sections.map(
