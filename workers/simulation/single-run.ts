@@ -117,9 +117,14 @@ export async function executeSingleRun(
       functionCalls: Object.fromEntries(runMetrics.functionCalls),
       tableReads: Object.fromEntries(runMetrics.tableReads),
       ...views,
+      ...serializeStores(session.sim),
       ...replayData,
     }),
   )
+}
+
+export function serializeStores({ storeLog }: Simulation): Pick<RunDoneReport, 'stores'> {
+  return storeLog === null ? {} : { stores: JSON.stringify(storeLog.history) }
 }
 
 /** A table that a service creates during the run is missing from the initial snapshot. */

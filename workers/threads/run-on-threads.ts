@@ -17,7 +17,7 @@ import { buildRunInputs, isRunProblem } from '../simulation/compile-lab.ts'
 import type { SimulationThreadMessage } from '../simulation/messages.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import {
-  buildRunResult,
+  buildRunResult, serializeStores,
   buildStartFailureReport,
   createSharedTraceRecording,
   reportRunPhase,
@@ -149,7 +149,7 @@ async function runParts(
   const views = spec.history
     ? { views: session.evaluateViews(tables, { tableDefinitions, changes }, result.checks) }
     : {}
-  return { result, series: outcome.series, shapes: tableDefinitions, changes, ...views }
+  return { result, series: outcome.series, shapes: tableDefinitions, changes, ...views, ...serializeStores(coordinator) }
 }
 
 /** Loading libraries and connecting take real time, and must precede the scenario's load. */

@@ -148,6 +148,15 @@ export class RowLinks {
     return row?.writes.findLast(({ commit }) => commit !== 0 && commit <= at)
   }
 
+  /** Returns a row from before the run, unless several databases have the same one. */
+  findInitialRow(name: string, cells: TableRowCells): LinkedRow | undefined {
+    const text = JSON.stringify(cells)
+    const tables = [...this.#tables.keys()].filter(
+      ({ table, rows }) => table === name && rows.some((row) => JSON.stringify(row) === text),
+    )
+    return tables.length === 1 ? this.#getRow(tables[0]!, cells) : undefined
+  }
+
   /** Lists a statement and those whose uncommitted writes it sees, newest first. */
   #listOwnStatements({ executed }: StepQuery): number[] {
     const events = [executed]

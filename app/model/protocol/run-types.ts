@@ -289,6 +289,11 @@ export interface RunDoneReport extends RunScheduleInfo {
   readonly changes: readonly TableRowChange[]
   /** The lab's views. Present only if the run was requested with `history`. */
   readonly views?: readonly LabView[]
+  /**
+   * A `StoreHistory` as JSON, which is parsed only if it is displayed. Present only if the run was
+   * requested with `history` and did not use real servers.
+   */
+  readonly stores?: string
   readonly steps?: StepAnswer
   /** The running fingerprint after every 1,024 rows. Absent if the run aborted. */
   readonly batches?: readonly string[]

@@ -38,6 +38,8 @@ export interface SimulationConfig {
   readonly endMs: number
   /** Whether to record metrics and message sequence numbers for display. */
   readonly isCharted: boolean
+  /** Whether to record the contents of queues, logs, and caches. */
+  readonly keepsStores?: boolean
   /** Whether to keep each value of a metric in addition to its steps. */
   readonly keepsSamples?: boolean
   readonly services: readonly SimulatedServiceConfig[]

@@ -2,6 +2,7 @@
  * The interfaces through which the engine's modules use the simulation that `simulation.ts` builds.
  */
 import type { RunProblem } from '../../model/protocol/run-types.ts'
+import type { StoreLog } from './recording/store-log.ts'
 import type { Deployment } from './instances/deployment.ts'
 import type { ServiceInstance, UnhandledErrorOrigin } from './instances/instance.ts'
 import type { MetricsCollector } from './metrics/metrics.ts'
@@ -46,6 +47,8 @@ export interface SimulationContext extends TraceEventWriter {
   readonly seed: number
   readonly scheduler: EventScheduler
   readonly recorder: RunRecorder
+  /** Null if the run is not displayed. */
+  readonly storeLog: StoreLog | null
   readonly metrics: MetricsCollector
   readonly warnings: RunWarningCollector
   readonly network: SimulatedNetwork

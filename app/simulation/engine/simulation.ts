@@ -26,6 +26,7 @@ import { UntracedRequestLog } from './load/requests-after-trace-limit.ts'
 import { chooseMetricStepMs, MetricsCollector } from './metrics/metrics.ts'
 import { MetricSampleLog } from './metrics/sample-log.ts'
 import { createMessageSender, MessageLog } from './network/message-log.ts'
+import { StoreLog } from './recording/store-log.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { RunRecorder } from './recording/recorder.ts'
 import {
@@ -84,6 +85,7 @@ export class Simulation implements SimulationContext {
   readonly responseCrashes: ResponseCrashTriggers | null
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
+  readonly storeLog: StoreLog | null
   readonly failures: ServiceErrorCollector
   readonly processes: ProcessControl = new ProcessControl(this)
   /** Receives the errors that service code catches, awaits, or passes to `console.error`. */
@@ -137,6 +139,7 @@ export class Simulation implements SimulationContext {
     }
     this.network = createNetwork(plan, this.recorder.lanes)
     this.messageLog = plan.isCharted ? new MessageLog(this) : null
+    this.storeLog = plan.keepsStores ? new StoreLog(this) : null
     this.sendMessage = createMessageSender(this, this.messageLog)
     const lanes = createLoadGeneratorLanes(this.recorder, plan.loads)
     this.databases = ports.databases === null ? null : ports.databases(this)

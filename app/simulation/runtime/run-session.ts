@@ -141,6 +141,7 @@ export class RunSession {
         input.createSimulation !== undefined ||
         input.keepsMetrics === true ||
         definition.mayReadMetrics,
+      keepsStores: input.display !== undefined,
       keepsSamples: input.display !== undefined && input.createSimulation === undefined,
       services: this.#planServices(),
       topics: resolveTopicConfigs(definition, this.knobs),

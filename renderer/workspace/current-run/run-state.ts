@@ -58,6 +58,8 @@ export interface RunState {
   readonly series: readonly MetricSeries[]
   readonly shapes: readonly TableDefinition[]
   readonly changes: readonly TableRowChange[]
+  /** See `RunDoneReport.stores`. */
+  readonly stores?: string | undefined
   /** The views that the lab declares. Available after the run ends. */
   readonly views: readonly LabView[]
   /** See `RunDoneReport.batches`. */
@@ -108,6 +110,7 @@ export type FinishedRun = Pick<
   | 'series'
   | 'shapes'
   | 'changes'
+  | 'stores'
   | 'views'
   | 'faults'
   | 'messages'
@@ -147,6 +150,7 @@ export function createEmptyRunState(): RunState {
     series: [],
     shapes: [],
     changes: [],
+    stores: undefined,
     views: [],
     batches: [],
     tables: null,
@@ -196,8 +200,8 @@ export function restoreFinishedRun(displayed: FinishedRun, speed: number): RunSt
 /** Extracts the fields that are needed to display a run again. */
 export function toFinishedRun<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
   const { phase, run, spec, indexes, result, series, shapes, changes, problem } = state
-  const { faults, messages, views } = state
-  const outputs = { series, shapes, changes, views, faults, messages }
+  const { faults, messages, views, stores } = state
+  const outputs = { series, shapes, changes, stores, views, faults, messages }
   return { phase, run, spec, indexes, result, problem, ...outputs }
 }
 
@@ -210,12 +214,12 @@ export function reduceRunDone(
   change: RunStatePatch,
   done: RunDoneReport,
 ): RunStatePatch {
-  const { result, series, shapes, changes, views = [], faults = [], batches = [] } = done
+  const { result, series, shapes, changes, stores, views = [], faults = [], batches = [] } = done
   const phase = result.error === null ? 'done' : 'failed'
   const problem = result.error ?? change.problem ?? state.problem
   // The positions are empty if the host does not report them.
   const messages = new LinkMessageIndex(state.reader, done.messages ?? new Uint8Array(0))
-  return { phase, problem, result, series, shapes, changes, views, faults, batches, messages }
+  return { phase, problem, result, series, shapes, changes, stores, views, faults, batches, messages }
 }
 
 /**

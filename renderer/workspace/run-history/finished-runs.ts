@@ -172,7 +172,7 @@ export class FinishedRunCache {
     const ended = { ...toFinishedRun(state), spec, result, at: new Date().toISOString() }
     const { trace } = ended.indexes
     const branch = this.#verifyBranch(this.#pendingBranches.get(spec) ?? null, trace)
-    const bytes = getTraceSizeBytes(trace)
+    const bytes = getTraceSizeBytes(trace) + (ended.stores?.length ?? 0)
     const same = this.#findIdentical(spec, result)
     // A repeated run keeps its position, title, and branches.
     const record: RunRecord = same

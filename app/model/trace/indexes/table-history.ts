@@ -33,8 +33,8 @@ export interface TableSnapshot {
   readonly changed: ReadonlyMap<number, TableRowCells | null>
   /** The trace row of the most recent change, or 0 for none. */
   readonly changedAt: number
-  /** Returns the trace row that last wrote a slot, or 0 if there is no recent write. */
-  readonly writtenAt: (slot: number) => number
+  /** Returns the trace row that last wrote a slot, or 0 if none of the last `lookback` changes did. */
+  readonly writtenAt: (slot: number, lookback?: number) => number
 }
 
 interface Change {
@@ -120,12 +120,12 @@ class Table {
       slots: this.#slots,
       changed: this.#changedBy(last, to),
       changedAt: last,
-      writtenAt: (slot) => this.#writtenAt(slot, to),
+      writtenAt: (slot, lookback = maxWriteLookback) => this.#writtenAt(slot, to, lookback),
     }
   }
 
-  #writtenAt(slot: number, to: number): number {
-    for (let at = to - 1; at >= Math.max(0, to - maxWriteLookback); at--) {
+  #writtenAt(slot: number, to: number, lookback: number): number {
+    for (let at = to - 1; at >= Math.max(0, to - lookback); at--) {
       if (this.changes[at]!.slot === slot) return this.changes[at]!.event
     }
     return 0

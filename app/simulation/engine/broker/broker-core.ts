@@ -44,11 +44,13 @@ export class BrokerCore extends ConsumerDispatcher {
   /** Declares a topic as a partitioned log. */
   declareLog(topic: LogTopicConfig, random: SeededRandom): void {
     this.logs.set(topic.name, new TopicLog(topic, random))
+    this.observer?.logCreated(topic.name, topic.partitions)
   }
 
   #append(log: TopicLog, message: QueuedMessage): number {
     const record = log.append(message)
     const partition = record.partition!
+    this.observer?.recordAppended(log.name, record)
     this.host.routed(record, `${log.name}[${partition}]`)
     if (log.partitions[partition]!.records.length === 1) this.#scheduleRetention(log, partition)
     for (const { partitionQueues } of log.groups)
@@ -67,6 +69,7 @@ export class BrokerCore extends ConsumerDispatcher {
   /** Deletes a partition's expired records, whether or not they have been read. */
   deleteExpiredRecords(log: TopicLog, partition: number, now: number): void {
     for (let old = log.takeExpired(partition, now); old; old = log.takeExpired(partition, now)) {
+      this.observer?.messageRemoved(old)
       const next = old.offset! + 1
       this.host.offsetAdvanced(`${log.name}[${partition}]`, next)
       for (const group of log.groups) {

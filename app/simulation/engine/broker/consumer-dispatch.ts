@@ -104,6 +104,7 @@ export class ConsumerDispatcher extends BrokerRouter {
     }
     consumer.inFlight++
     queue.unacknowledged.add(delivery)
+    this.observer?.messageAdded(queue, message, consumer)
     const { driver } = consumer
     if (driver === undefined) this.host.deliver(delivery)
     else driver.deliver(delivery)
@@ -119,6 +120,7 @@ export class ConsumerDispatcher extends BrokerRouter {
     delivery.settled = true
     delivery.consumer.inFlight--
     delivery.queue.unacknowledged.delete(delivery)
+    this.observer?.messageRemoved(delivery.message)
     this.host.settled(delivery)
     return true
   }
@@ -147,8 +149,11 @@ export class ConsumerDispatcher extends BrokerRouter {
   }
 
   /** Advances the group's offset past a finished log record. */
-  #commitOffset({ queue }: MessageDelivery): void {
-    if (queue.group !== null) this.#reportOffset(queue)
+  #commitOffset({ queue, message: { name: topic, partition } }: MessageDelivery): void {
+    const { group } = queue
+    if (group === null) return
+    this.#reportOffset(queue)
+    this.observer?.offsetCommitted(topic, partition!, group.groupQueue.name.slice(topic.length + 1), group.getNextOffset(queue))
   }
 
   #reportOffset(part: BrokerQueue): void {

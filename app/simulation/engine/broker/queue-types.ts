@@ -137,6 +137,18 @@ export interface BrokerQueue {
   next: number
 }
 
+/** Is told about each change to what the broker stores. */
+export interface BrokerObserver {
+  queueCreated(queue: BrokerQueue): void
+  queueDeleted(queue: BrokerQueue): void
+  /** With a consumer, the message is unacknowledged. Otherwise, it is ready. */
+  messageAdded(queue: BrokerQueue, message: QueuedMessage, consumer?: QueueConsumer): void
+  messageRemoved(message: QueuedMessage): void
+  logCreated(topic: string, partitionCount: number): void
+  recordAppended(topic: string, record: QueuedMessage): void
+  offsetCommitted(topic: string, partition: number, group: string, offset: number): void
+}
+
 /** A consumer and the queue that it consumes from. */
 export interface QueueSubscription {
   readonly queue: BrokerQueue

@@ -17,6 +17,7 @@ export class ReadyQueue<M extends Sequenced> {
    */
   readonly #requeued: M[] = []
   #lastSequence = 0
+  observer: { added(message: M): void; removed(message: M): void } | null = null
 
   get length(): number {
     return this.#fresh.length + this.#requeued.length
@@ -25,6 +26,7 @@ export class ReadyQueue<M extends Sequenced> {
   push(message: M): void {
     message.sequence = ++this.#lastSequence
     this.#fresh.push(message)
+    this.observer?.added(message)
   }
 
   requeue(message: M): void {
@@ -37,11 +39,14 @@ export class ReadyQueue<M extends Sequenced> {
       else high = middle
     }
     requeued.splice(low, 0, message)
+    this.observer?.added(message)
   }
 
   /** Removes and returns the next message. */
   shift(): M | undefined {
-    return this.#requeued.length > 0 ? this.#requeued.pop() : this.#fresh.shift()
+    const message = this.#requeued.length > 0 ? this.#requeued.pop() : this.#fresh.shift()
+    if (message !== undefined) this.observer?.removed(message)
+    return message
   }
 
   /** The next message, without removing it. */
@@ -54,7 +59,10 @@ export class ReadyQueue<M extends Sequenced> {
     const remaining = this.list().filter((message) => !shouldRemove(message))
     if (remaining.length === this.length) return
     while (this.shift() !== undefined);
-    for (const message of remaining) this.#requeued.unshift(message)
+    for (const message of remaining) {
+this.#requeued.unshift(message)
+this.observer?.added(message)
+}
   }
 
   /** Returns all messages in delivery order. */

@@ -2,6 +2,7 @@ import { BrokerError } from './broker-error.ts'
 import { ExchangeRegistry } from './exchanges.ts'
 import { LogConsumerGroup, type TopicLog } from './partitioned-log.ts'
 import type {
+  BrokerObserver,
   BrokerQueue,
   ConsumerGroup,
   MessageDelivery,
@@ -20,6 +21,7 @@ export class BrokerRouter {
   /** Topics that retain their messages. */
   readonly logs = new Map<string, TopicLog>()
   readonly #topics = new Map<string, BrokerQueue[]>()
+  observer: BrokerObserver | null = null
 
   queue(name: string): BrokerQueue {
     return this.queues.get(name) ?? this.#createQueue(name, defaultProperties, null)
@@ -39,6 +41,7 @@ export class BrokerRouter {
     }
     const queue = { name, properties, group, ...rest }
     this.queues.set(name, queue)
+    this.observer?.queueCreated(queue)
     return queue
   }
 
@@ -71,6 +74,7 @@ export class BrokerRouter {
   remove(queue: BrokerQueue): void {
     if (this.queues.get(queue.name) !== queue) return
     this.queues.delete(queue.name)
+    this.observer?.queueDeleted(queue)
     this.exchanges.removeBindingsTo(queue.name)
   }
 

@@ -15,6 +15,7 @@ import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerSockets } from '../sockets/broker-sockets.ts'
 import { BrokerCapacity } from './broker-capacity.ts'
 import { BrokerCore } from './broker-core.ts'
+import { BrokerContentRecorder } from './content-recorder.ts'
 import { BrokerError } from './broker-error.ts'
 import { BrokerConnectionManager } from './connection-manager.ts'
 import { BrokerDeliveries } from './consumer-deliveries.ts'
@@ -51,6 +52,7 @@ export class SimulatedBroker {
     this.connections = new BrokerConnectionManager(sim, this)
     this.deliveries = new BrokerDeliveries(sim, this.connections, this.lane)
     this.core = new BrokerCore(this.deliveries)
+    if (sim.storeLog) this.core.observer = new BrokerContentRecorder(sim.storeLog)
     this.capacity = limits === undefined ? null : new BrokerCapacity(sim, this.core, limits)
     for (const topic of topics) this.declareLog(topic)
   }

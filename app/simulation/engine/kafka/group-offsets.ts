@@ -48,6 +48,7 @@ export class GroupOffsets {
       sim.record(EventKind.offset, broker.lane, 0, name, 0, row, request, offset)
       this.#move(entry, offset)
     }
+    broker.core.observer?.offsetCommitted(topic, partition, this.#groupId, offset)
     return KafkaErrorCode.none
   }
 

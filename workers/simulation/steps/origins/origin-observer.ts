@@ -84,14 +84,15 @@ export class OriginObserver extends FlowObserver {
       const write = [
         ...rows.commits,
         ...[...rows.queriesByStep.values()].flat().flatMap(({ writes }) => writes),
-      ].find(
+      ].findLast(
         (other) =>
-          other.event === event &&
+          (other.event === event || other.commit === event) &&
           other.table === subject.table &&
           JSON.stringify(other.after) === JSON.stringify(subject.cells),
       )
-      const hasColumn = write !== undefined && subject.column < subject.cells.length
-      return hasColumn ? { next: createCell(at, write.row, write, subject.column) } : undefined
+      const row = write?.row ?? rows.findInitialRow(subject.table, subject.cells)
+      const hasColumn = row !== undefined && subject.column < subject.cells.length
+      return hasColumn ? { next: createCell(at, row, write, subject.column) } : undefined
     }
     const kind = steps.trace.kind(event)
     if (kind === EventKind.query) return { next: sent.findCall(event)?.args[1] }

@@ -9,6 +9,7 @@ import type { ComponentConfig } from '../resolve-component.ts'
 import { Blocked } from './command-arguments.ts'
 import { answerCommand, receiveCommands } from './command-calls.ts'
 import { CommandExecutor, transactionMethod } from './command-executor.ts'
+import { CacheKeyRecorder } from './key-recorder.ts'
 import { Keyspace } from './keyspace.ts'
 import { type CacheOutput, OutputBuffer } from './output-buffer.ts'
 import { CacheSession, type PublishedMessage } from './session-commands.ts'
@@ -55,6 +56,7 @@ class CacheServer {
   readonly #config: ComponentConfig<'cache'>
   readonly #db: Keyspace
   readonly #executor: CommandExecutor
+  readonly #keyRecorder: CacheKeyRecorder | null
   readonly #output: OutputBuffer
   readonly #clients = new WeakMap<ConnectionEnd, Client>()
   /** The commands that wait for the CPU, in order. */
@@ -75,6 +77,8 @@ class CacheServer {
     this.#host = host
     this.#config = config
     this.#db = openKeyspace(host, config)
+    const { storeLog } = host.sim
+    this.#keyRecorder = storeLog && new CacheKeyRecorder(storeLog, host.instance, this.#db)
     this.#executor = new CommandExecutor(this.#db, { ...getHostFunctions(), drawSeed })
     this.#output = new OutputBuffer(host)
     this.#recordMemory()
@@ -158,6 +162,7 @@ class CacheServer {
     } catch (error) {
       reply = error
     }
+    this.#keyRecorder?.recordChanges(call.span)
     if (reply instanceof Blocked) return reply
     const { stats } = this.#db
     for (const name of counters) sim.metrics.count(`${instance.service.name}.${name}`, stats[name])

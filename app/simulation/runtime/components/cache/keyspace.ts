@@ -16,7 +16,7 @@ interface Values {
 }
 type CollectionType = Exclude<keyof Values, 'string'>
 
-interface Entry {
+export interface KeyspaceEntry {
   readonly key: string
   type: keyof Values
   value: Values[keyof Values]
@@ -49,9 +49,10 @@ export class Keyspace {
   readonly order = new TableOrder(() => this.random.bits())
   /** The keys that have changed since the blocked clients were last served. */
   readonly readyKeys = new Set<string>()
+  onModified: ((key: string) => void) | null = null
   /** The least recently used key comes first. */
-  readonly #entries = new Map<string, Entry>()
-  readonly #changed = new Set<Entry>()
+  readonly #entries = new Map<string, KeyspaceEntry>()
+  readonly #changed = new Set<KeyspaceEntry>()
   /** Counts the changes of each key that has ever been watched. */
   readonly #versions = new Map<string, number>()
   /** The time at which each evicted key would have expired. */
@@ -65,6 +66,11 @@ export class Keyspace {
     this.#maxBytes = maxBytes
   }
 
+  /** Reading these has no side effects. They include expired keys that are not yet removed. */
+  get storedEntries(): ReadonlyMap<string, KeyspaceEntry> {
+    return this.#entries
+  }
+
   begin(nowUs: number): void {
     const nowMs = Math.floor(nowUs / 1000)
     this.nowUs = nowUs
@@ -76,7 +82,7 @@ export class Keyspace {
   }
 
   /** Returns a key's entry without counting as a use. */
-  peek(key: string): Entry | undefined {
+  peek(key: string): KeyspaceEntry | undefined {
     const entry = this.#entries.get(key)
     if (entry === undefined && this.nowMs <= (this.#evicted.get(key) ?? -1)) {
       this.warn(
@@ -90,7 +96,7 @@ export class Keyspace {
   }
 
   /** Returns a key's entry and marks it as the most recently used. */
-  use(key: string, type?: keyof Values): Entry | undefined {
+  use(key: string, type?: keyof Values): KeyspaceEntry | undefined {
     const entry = this.peek(key)
     if (entry === undefined) return undefined
     if (type !== undefined && entry.type !== type) {
@@ -143,6 +149,7 @@ export class Keyspace {
 
   markModified(key: string): void {
     this.readyKeys.add(key)
+    this.onModified?.(key)
     const version = this.#versions.get(key)
     if (version !== undefined) this.#versions.set(key, version + 1)
   }
@@ -154,7 +161,7 @@ export class Keyspace {
     return entry !== undefined
   }
 
-  list(): Entry[] {
+  list(): KeyspaceEntry[] {
     return [...this.#entries.values()].filter(({ key }) => this.peek(key) !== undefined)
   }
 
@@ -188,13 +195,13 @@ export class Keyspace {
     }
   }
 
-  #create(key: string, type: keyof Values, value: Entry['value']): Entry {
+  #create(key: string, type: keyof Values, value: KeyspaceEntry['value']): KeyspaceEntry {
     const entry = { key, type, value, expiresAtMs: Infinity, bytes: 0 }
     this.#entries.set(key, entry)
     return entry
   }
 
-  #remove(entry: Entry): void {
+  #remove(entry: KeyspaceEntry): void {
     // An entry without a size was created by the running command and stayed empty.
     if (entry.bytes > 0) this.markModified(entry.key)
     this.#entries.delete(entry.key)
