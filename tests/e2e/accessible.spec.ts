@@ -105,7 +105,7 @@ test('clips nothing at 1280 × 800', async ({ orrery }) => {
   expect.soft(await findClippedElements(page), 'a lab').toEqual([])
   await panes.run()
   expect.soft(await findClippedElements(page), 'after a run').toEqual([])
-  for (const view of ['Tables', 'Charts', 'Checks', 'Trace', 'Log', 'Compare']) {
+  for (const view of ['Data', 'Charts', 'Checks', 'Trace', 'Log', 'Compare']) {
     await panes.show(view)
     expect.soft(await findClippedElements(page), view).toEqual([])
   }
@@ -144,7 +144,7 @@ test.describe('at 200% zoom', () => {
     const { at } = await panes.event()
     await page.keyboard.press(',')
     await expect.poll(async () => (await panes.event()).at).toBe(at - 1)
-    await panes.show('Tables')
+    await panes.show('Data')
     await expect(panes.table('orders')).toBeVisible()
     await panes.show('Checks')
     await expect(panes.checks.locator('li').first()).toBeVisible()

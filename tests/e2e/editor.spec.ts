@@ -115,7 +115,7 @@ test('builds a system from a blank lab', async ({ orrery }) => {
     for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key)
     await page.keyboard.insertText(', database: true')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.show('Tables')
+    await panes.show('Data')
     await expect(panes.table('links')).toBeVisible({ timeout: 60_000 })
     await panes.chooseIn(/^Speed/, 'Go to end')
     await expect.poll(() => panes.countRows('links')).toBeGreaterThan(10)

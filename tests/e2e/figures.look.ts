@@ -124,7 +124,7 @@ async function measureWholeRun(panes: AppPageObject): Promise<number> {
 /** Measures the time from releasing the timeline until the query result for that event is shown. */
 async function measureQueries(panes: AppPageObject): Promise<number[]> {
   const { page } = panes
-  await panes.show('Tables')
+  await panes.show('Data')
   await page.getByRole('button', { name: 'SQL', exact: true }).click()
   const field = page.getByRole('textbox', { name: 'Query' })
   await field.fill('select count(*) from orders')

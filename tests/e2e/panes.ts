@@ -30,7 +30,7 @@ export class AppPageObject {
     this.bar = page.locator('[data-pane=run]')
     this.timeBar = page.getByRole('slider', { name: 'Time', exact: true })
     this.steps = page.getByRole('listbox', { name: 'Steps of the run' })
-    this.tables = page.getByRole('region', { name: 'Tables' })
+    this.tables = page.getByRole('region', { name: 'Data', exact: true })
     this.checks = page.getByRole('region', { name: 'Checks' })
     this.status = page.locator('.code-place')
     this.lines = this.code.locator('.view-lines').last()
@@ -120,7 +120,7 @@ export class AppPageObject {
     return { at: number(at), of: number(of) }
   }
 
-  /** Locates a table's section in the Tables pane. */
+  /** Locates a table's section in the Data pane. */
   table(name: string): Locator {
     return this.tables.locator('section.table-at', {
       has: this.page.getByText(name, { exact: true }),

@@ -124,7 +124,7 @@ async function exportTable(panes: AppPageObject): Promise<void> {
   await panes.dragTo(0.5)
   const rows = await panes.countRows('orders')
   expect(rows).toBeGreaterThan(0)
-  await page.getByRole('button', { name: 'Save Tables' }).click()
+  await page.getByRole('button', { name: 'Save Data' }).click()
   const { name, file } = await captureDownload(page, () =>
     page.getByRole('menuitem', { name: 'order.orders as CSV' }).click(),
   )
@@ -142,7 +142,7 @@ async function exportQueryResult(page: Page): Promise<void> {
     .fill("select 1 as one, null as none, 'a,b' as c")
   await page.getByRole('button', { name: 'Run query', exact: true }).click()
   await expect(page.getByRole('region', { name: 'Query result' })).toContainText('a,b')
-  await page.getByRole('button', { name: 'Save Tables' }).click()
+  await page.getByRole('button', { name: 'Save Data' }).click()
   const { name, file } = await captureDownload(page, () =>
     page.getByRole('menuitem', { name: 'Query result as CSV' }).click(),
   )

@@ -17,10 +17,11 @@ import { buildRunInputs, isRunProblem } from '../simulation/compile-lab.ts'
 import type { SimulationThreadMessage } from '../simulation/messages.ts'
 import type { SimulationRunner } from '../simulation/simulation-runner.ts'
 import {
-  buildRunResult, serializeStores,
+  buildRunResult,
   buildStartFailureReport,
   createSharedTraceRecording,
   reportRunPhase,
+  serializeStores,
 } from '../simulation/single-run.ts'
 import { findSqlCheckIdentifiers } from '../sql/sql-check-runner.ts'
 import { MultithreadedRunLoop } from './run-loop.ts'
@@ -149,7 +150,14 @@ async function runParts(
   const views = spec.history
     ? { views: session.evaluateViews(tables, { tableDefinitions, changes }, result.checks) }
     : {}
-  return { result, series: outcome.series, shapes: tableDefinitions, changes, ...views, ...serializeStores(coordinator) }
+  return {
+    result,
+    series: outcome.series,
+    shapes: tableDefinitions,
+    changes,
+    ...views,
+    ...serializeStores(coordinator),
+  }
 }
 
 /** Loading libraries and connecting take real time, and must precede the scenario's load. */

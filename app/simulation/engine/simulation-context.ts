@@ -2,13 +2,13 @@
  * The interfaces through which the engine's modules use the simulation that `simulation.ts` builds.
  */
 import type { RunProblem } from '../../model/protocol/run-types.ts'
-import type { StoreLog } from './recording/store-log.ts'
 import type { Deployment } from './instances/deployment.ts'
 import type { ServiceInstance, UnhandledErrorOrigin } from './instances/instance.ts'
 import type { MetricsCollector } from './metrics/metrics.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { NetworkConnectionMode, NetworkSendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
+import type { StoreLog } from './recording/store-log.ts'
 import type { RunWarningCollector } from './run-warning-collector.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'
 

@@ -26,9 +26,9 @@ import { UntracedRequestLog } from './load/requests-after-trace-limit.ts'
 import { chooseMetricStepMs, MetricsCollector } from './metrics/metrics.ts'
 import { MetricSampleLog } from './metrics/sample-log.ts'
 import { createMessageSender, MessageLog } from './network/message-log.ts'
-import { StoreLog } from './recording/store-log.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { RunRecorder } from './recording/recorder.ts'
+import { StoreLog } from './recording/store-log.ts'
 import {
   type CallConnection,
   type CallConnectionListener,

@@ -3,7 +3,7 @@ import { createStore } from '../../create-store.ts'
 import { labStore } from './lab.ts'
 import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 
-/** The views in tab order. */
+/** The views in tab order. Data has the ID `tables`, which lessons and saved layouts use. */
 export const runViewIds = ['code', 'trace', 'tables', 'charts', 'checks', 'log', 'compare'] as const
 /** The map is a tab only in small windows. Otherwise, it has its own pane. */
 export type RunView = (typeof runViewIds)[number] | 'map'
@@ -12,6 +12,16 @@ export const traceModes = ['route', 'waterfall', 'sequence'] as const
 export type TraceMode = (typeof traceModes)[number]
 /** A panel that can replace the views. */
 export type ToolPanelId = 'experiment' | 'history'
+
+/** A part of the system whose data the user has asked for. */
+export interface DataSelection {
+  /** The services or instances that own tables or cache keys. */
+  readonly owners?: readonly string[]
+  /** Queues, logs, or consumer groups. */
+  readonly queues?: readonly string[]
+  /** An exchange or a topic, which passes its messages to queues. */
+  readonly exchange?: string
+}
 
 export const panesStore = createStore<{
   /** The selected views, most recent first. In each tab group, the most recent one is active. */
@@ -30,6 +40,8 @@ export const panesStore = createStore<{
   showsWholeRun: boolean
   /** The chart that the lesson refers to. Setting a new object repeats the request. */
   chart: { readonly name: string } | null
+  /** Setting a new object scrolls Data to that part again. */
+  selectedData: DataSelection | null
 }>({
   recent: [],
   tool: null,
@@ -40,6 +52,7 @@ export const panesStore = createStore<{
   traceMode: 'route',
   showsWholeRun: false,
   chart: null,
+  selectedData: null,
 })
 
 // Each layout opens with its figure.
@@ -56,7 +69,8 @@ function revealView(view: RunView): void {
   if (view === 'code' && layout === 'solve') return
   // The whiteboard is the Solve layout of a design, and it has no place for a trace.
   const isExercise = layout === 'solve' && !labStore.get().contents?.challenge
-  const hasPlace = layout === 'read' ? view !== 'compare' : isExercise && view === 'trace'
+  const hasPlace =
+    layout === 'read' ? view !== 'compare' : isExercise && (view === 'trace' || view === 'tables')
   if (!hasPlace) showLabLayout('explore')
   else panesStore.set({ instrument: { view, isLinked: false } })
 }
@@ -67,7 +81,14 @@ export function showRunView(view: RunView): void {
   panesStore.set(({ recent }) => ({
     recent: [view, ...recent.filter((other) => other !== view)],
     tool: null,
+    selectedData: null,
   }))
+}
+
+/** Opens Data at one part of the system. */
+export function showData(selectedData: DataSelection): void {
+  showRunView('tables')
+  panesStore.set({ selectedData })
 }
 
 /** Activates a view for the lesson and resets all other tab groups to their defaults. */

@@ -9,7 +9,7 @@ import { createStore, useStore } from '../../create-store.ts'
 import type { RunStore } from '../../workspace/current-run/run-store.ts'
 import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
 import { runComparison } from '../compare/comparison-store.ts'
-import { sqlQueryStore } from '../instruments/tables/query-store.ts'
+import { sqlQueryStore } from '../instruments/data/query-store.ts'
 import {
   listExportableTables,
   saveMetricSeriesCsv,

@@ -3,17 +3,17 @@ import { TableHistory } from '../../../app/model/trace/indexes/table-history.ts'
 import { createRunTimeScale } from '../../../app/model/trace/timeline-scale.ts'
 import { computeFirstVisibleRow } from '../../base/controls/virtual-scroll.ts'
 import {
+  detectNumericColumns,
+  formatTableCell,
+  selectVisibleTableRows,
+} from './data/visible-rows.ts'
+import {
   countLaneHeaderRows,
   formatLaneHeader,
   getLifelineX,
   layOutSequenceColumns,
   truncateLabelToWidth,
 } from './sequence/columns.ts'
-import {
-  detectNumericColumns,
-  formatTableCell,
-  selectVisibleTableRows,
-} from './tables/visible-rows.ts'
 import { spreadOverlappingMarkers } from './timeline/dimensions.ts'
 import { buildDensityStripPath, smoothDensityCounts } from './timeline/event-density-strips.ts'
 import { computeTimelineTicks } from './timeline/ticks.ts'

@@ -4,7 +4,7 @@ import { listStepValues } from '../../../app/analysis/stepping/describe-step.ts'
 import type { RecordedSteps } from '../../../app/analysis/stepping/recorded-steps.ts'
 import { listKnownChildren } from '../../../app/analysis/stepping/step-variables.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { askForOrigin } from './origin/origin-store.ts'
+import { askForOrigin } from '../../workspace/stepping/origin-store.ts'
 import { useVariables } from './use-variables.ts'
 
 interface PointedName {

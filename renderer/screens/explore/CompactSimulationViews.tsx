@@ -3,7 +3,7 @@ import { panesStore, type RunView, showRunView } from '../../base/store/visible-
 import { useStore } from '../../create-store.ts'
 import { CodePane } from '../../panes/editor/CodePane.tsx'
 import { CodeToolbar } from '../../panes/editor/CodeToolbar.tsx'
-import { useOpenSqlCommand } from '../../panes/instruments/tables/TablesPane.tsx'
+import { useOpenSqlCommand } from '../../panes/instruments/data/DataPane.tsx'
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
 import { RunTimeline } from '../../panes/instruments/timeline/Timeline.tsx'
 import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'

@@ -18,8 +18,8 @@ import { isFileCompared } from '../../panes/editor/variant-comparison.ts'
 import { ExportChartMenu, ExportViewMenu } from '../../panes/export/ExportMenu.tsx'
 import { getViewDisplayName } from '../../panes/export/exportable-views.ts'
 import { CheckResultSummary, RunChecksPane } from '../../panes/instruments/checks/Checks.tsx'
+import { DataPane, SqlConsoleToggle } from '../../panes/instruments/data/DataPane.tsx'
 import { RunLogPane } from '../../panes/instruments/log/Log.tsx'
-import { SqlConsoleToggle, TablesPane } from '../../panes/instruments/tables/TablesPane.tsx'
 import { TraceView } from '../../panes/trace/TraceView.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { draftCardFromFailure } from '../study/custom-cards.ts'
@@ -155,7 +155,7 @@ function ViewContent({ id }: { id: RunView }) {
     case 'compare':
       return <Compare />
     case 'tables':
-      return <TablesPane />
+      return <DataPane />
     case 'checks':
       return <RunChecksPane onMakeCard={draftCardFromFailure} />
   }

@@ -1,5 +1,6 @@
 import type { RunView } from '../../base/store/visible-panes.ts'
 import { PlaybackControls } from '../../panes/instruments/timeline/PlaybackControls.tsx'
+import { TimeSlider } from '../../panes/instruments/timeline/TimeSlider.tsx'
 import { TraceView } from '../../panes/trace/TraceView.tsx'
 import { WhatIfMenu } from '../../workspace/run-history/WhatIfMenu.tsx'
 import { InteractiveMap } from '../explore/InteractiveMap.tsx'
@@ -21,7 +22,7 @@ export function ReadInstrumentView({ id }: { id: RunView }) {
   return (
     <div className="stage col">
       <div className="tabbar read-head">
-        <span className="grow" />
+        {id === 'tables' ? <TimeSlider /> : <span className="grow" />}
         <RunViewTools view={id} />
       </div>
       <div className="rest">

@@ -4,7 +4,7 @@ import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { panesStore } from '../../base/store/visible-panes.ts'
+import { panesStore, showRunView } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
 import { InteractiveFigure } from '../explore/InteractiveFigure.tsx'
@@ -29,7 +29,7 @@ interface ReadStageProps {
   readonly action?: ReactNode
 }
 
-/** Shows the figure, the code, the charts, or the trace of a lesson's or a note's run. */
+/** Shows the figure, the code, the charts, the trace, or the data of a lesson's or a note's run. */
 export function ReadStage({ tabs = readerTabs, pendingTab, onShow, ...props }: ReadStageProps) {
   const instrument = useStore(panesStore, (state) => state.instrument?.view)
   const view = pendingTab ?? instrument ?? 'figure'
@@ -49,14 +49,17 @@ export function ReadStage({ tabs = readerTabs, pendingTab, onShow, ...props }: R
         {/* These are plain buttons, because the arrow keys must step through the run. */}
         <fieldset aria-label={t('app.views')}>
           {/* A link or a command can open one of Explore's other views. */}
-          {[...new Set([...tabs, view])].map((tab) => (
+          {[...new Set([...tabs, 'tables' as const, view])].map((tab) => (
             <button
               key={tab}
               type="button"
               className="tab"
               aria-pressed={tab === view}
               data-active={tab === view || undefined}
-              onClick={() => tabs.includes(tab as ReaderTab) && onShow(tab as ReaderTab)}
+              onClick={() => {
+                if (tab === 'tables') showRunView(tab)
+                else if (tabs.includes(tab as ReaderTab)) onShow(tab as ReaderTab)
+              }}
             >
               {t(tab === 'figure' ? 'layouts.figure' : `views.${tab}`)}
             </button>

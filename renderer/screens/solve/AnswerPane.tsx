@@ -7,13 +7,18 @@ import { t } from '../../base/i18n/translate.ts'
 import { showLabFile } from '../../base/store/displayed-code.ts'
 import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
-import { getVariantFileText, startingCodeVariant } from '../../base/store/variant-files.ts'
+import {
+  getVariantFileText,
+  startingCodeVariant,
+  userVariant,
+} from '../../base/store/variant-files.ts'
 import { panesStore, showFigure, showRunView } from '../../base/store/visible-panes.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
 import { useStore } from '../../create-store.ts'
 import { AnswerCode } from '../../panes/editor/CodePane.tsx'
 import { listChangedLines } from '../../panes/editor/changed-lines.ts'
 import type { EditorLineMark } from '../../panes/editor/decorations.ts'
+import { startPresetRun } from '../../workspace/run-settings/start-and-stop-run.ts'
 import { selectEvent, selectStep, steppingStore } from '../../workspace/stepping/stepping-store.ts'
 import { AnswerToolbar } from './AnswerToolbar.tsx'
 import { FailureBar, FailurePanel } from './FailurePanel.tsx'
@@ -26,6 +31,7 @@ import { useSolvedFigure } from './use-solved-figure.ts'
 
 const Moment = createLazyComponent(async () => (await import('./FailureMoment.tsx')).FailureMoment)
 const Trace = createLazyComponent(async () => (await import('./FailureMoment.tsx')).FailureTrace)
+const Data = createLazyComponent(async () => (await import('./AnswerData.tsx')).AnswerData)
 const Solved = createLazyComponent(async () => (await import('./SolvedFigure.tsx')).SolvedFigure)
 
 /** In a lower window, the values show fewer rows to leave room for the code. */
@@ -49,12 +55,14 @@ export function AnswerPane(props: {
   const [showsHistory, setShowsHistory] = useState(false)
   const closeHistory = useCallback(() => setShowsHistory(false), [])
   const showsTrace = useStore(panesStore, ({ instrument }) => instrument?.view === 'trace')
+  const showsData = useStore(panesStore, ({ instrument }) => instrument?.view === 'tables')
   useEffect(() => {
     closeHistory()
     showFigure()
   }, [attempt, closeHistory])
   const momentButton = useRef<HTMLButtonElement>(null)
   const traceButton = useRef<HTMLButtonElement>(null)
+  const dataButton = useRef<HTMLButtonElement>(null)
   const values = useFailureValues(state, lab, closeHistory)
   const getMarks = useLineMarks(state, values.marks)
   useRelevantLine(state, isVisible)
@@ -66,7 +74,7 @@ export function AnswerPane(props: {
   /** The figure and the trace move the playhead, so closing them can return to this place. */
   const placeBefore = useRef({ ...steppingStore.get(), file: lab.file })
   if (!isLabOpen(lab)) return null
-  const showsFigure = attempt !== null && attempt === attemptInFigure && !showsTrace
+  const showsFigure = attempt !== null && attempt === attemptInFigure && !showsTrace && !showsData
   const workspace = getWorkspace(lab)
   const rememberPlace = () => {
     placeBefore.current = { ...steppingStore.get(), file: lab.file }
@@ -85,12 +93,21 @@ export function AnswerPane(props: {
     }
     setAttemptInFigure(null)
     showFigure()
-    requestAnimationFrame(() => (showsTrace ? traceButton : momentButton).current?.focus())
+    const opener = showsData ? dataButton : showsTrace ? traceButton : momentButton
+    requestAnimationFrame(() => (opener.current ?? dataButton.current)?.focus())
   }
   const openTrace = () => {
     rememberPlace()
     if (!values.isDisplayed) startFailedRun(attempt!)
     showRunView('trace')
+  }
+  /** Shows the failed run until the code changes, and otherwise runs the exercise's scenario. */
+  const openData = () => {
+    rememberPlace()
+    const isUnchanged = JSON.stringify(lab.edits) === JSON.stringify(attempt?.code)
+    if (failure?.injected && isUnchanged) startFailedRun(attempt!)
+    else startPresetRun({ ...state.exercise, variant: userVariant })
+    showRunView('tables')
   }
   const code = (
     <div className="col">
@@ -129,7 +146,7 @@ export function AnswerPane(props: {
   const bar = failure?.injected && (
     <FailureBar
       values={values}
-      isCovered={showsTrace}
+      isCovered={showsTrace || showsData}
       onShowDetails={() => {
         values.showDetails()
         closeHistory()
@@ -156,13 +173,17 @@ export function AnswerPane(props: {
   )
   return (
     <div className="solve-answer">
-      <div className="col" inert={showsFigure || showsTrace}>
+      <div className="col" inert={showsFigure || showsTrace || showsData}>
         <AnswerToolbar
           lab={lab}
           exercise={state.exercise}
           isBusy={attempt !== null && isBeingGraded(attempt)}
           isSolved={verdict?.solved === true}
-        />
+        >
+          <Button ref={dataButton} weight="quiet" onClick={openData}>
+            {t('views.tables')}
+          </Button>
+        </AnswerToolbar>
         <div className="rest">
           <SplitPanes id="answer" orientation="vertical" panes={panes} />
         </div>
@@ -171,6 +192,7 @@ export function AnswerPane(props: {
       {showsFigure && failure && (
         <Moment attempt={attempt} failure={failure} onClose={returnToCode} />
       )}
+      {showsData && <Data onClose={returnToCode} />}
       {showsTrace && <Trace onClose={returnToCode} />}
     </div>
   )

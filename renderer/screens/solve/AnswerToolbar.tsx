@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
@@ -33,6 +34,8 @@ export function AnswerToolbar(props: {
   exercise: ExerciseDescription
   isBusy: boolean
   isSolved: boolean
+  /** Buttons that open a view of the answer's run. */
+  children: ReactNode
 }) {
   const { lab, isBusy, isSolved } = props
   const { contents, edits, variant } = lab
@@ -45,6 +48,7 @@ export function AnswerToolbar(props: {
       <FileTabs files={[...new Set([...editable, lab.file])]} editable={editable} file={lab.file} />
       {files.length > 1 && <FileMenu editable={editable} readOnly={readOnly} />}
       <EditorStatus saving={lab.saving} />
+      {props.children}
       <Button
         weight="quiet"
         disabled={Object.keys(edits).length === 0}

@@ -62,7 +62,13 @@ export function FailureTrace({ onClose }: { onClose: () => void }) {
 }
 
 /** Covers the editor with a view of the run. */
-function RunCover({ onClose, children }: { onClose: () => void; children: ReactNode }) {
+export function RunCover(props: {
+  label?: string
+  tools?: ReactNode
+  onClose: () => void
+  children: ReactNode
+}) {
+  const { label = t('exercise.failingRun'), tools, onClose, children } = props
   const back = useRef<HTMLButtonElement>(null)
   useEffect(() => back.current?.focus(), [])
   const explore = () => {
@@ -72,7 +78,7 @@ function RunCover({ onClose, children }: { onClose: () => void; children: ReactN
   return (
     <section
       className="solve-moment col"
-      aria-label={t('exercise.failingRun')}
+      aria-label={label}
       data-pane="run"
       onKeyDown={({ key, currentTarget, target }) => {
         // The events of a menu also bubble through its portal.
@@ -83,7 +89,7 @@ function RunCover({ onClose, children }: { onClose: () => void; children: ReactN
         <Button ref={back} weight="quiet" icon="left" onClick={onClose}>
           {t('exercise.backToCode')}
         </Button>
-        <span className="grow" />
+        {tools ?? <span className="grow" />}
         <Button onClick={explore}>{t('exercise.openInExplore')}</Button>
       </div>
       {children}

@@ -219,7 +219,19 @@ export function reduceRunDone(
   const problem = result.error ?? change.problem ?? state.problem
   // The positions are empty if the host does not report them.
   const messages = new LinkMessageIndex(state.reader, done.messages ?? new Uint8Array(0))
-  return { phase, problem, result, series, shapes, changes, stores, views, faults, batches, messages }
+  return {
+    phase,
+    problem,
+    result,
+    series,
+    shapes,
+    changes,
+    stores,
+    views,
+    faults,
+    batches,
+    messages,
+  }
 }
 
 /**

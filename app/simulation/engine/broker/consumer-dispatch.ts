@@ -153,7 +153,12 @@ export class ConsumerDispatcher extends BrokerRouter {
     const { group } = queue
     if (group === null) return
     this.#reportOffset(queue)
-    this.observer?.offsetCommitted(topic, partition!, group.groupQueue.name.slice(topic.length + 1), group.getNextOffset(queue))
+    this.observer?.offsetCommitted(
+      topic,
+      partition!,
+      group.groupQueue.name.slice(topic.length + 1),
+      group.getNextOffset(queue),
+    )
   }
 
   #reportOffset(part: BrokerQueue): void {

@@ -18,8 +18,14 @@ interface WireMessage {
   readonly properties?: Readonly<Record<string, unknown>>
 }
 
-const toText = (value: unknown): string =>
-  typeof value === 'string' ? value : formatValue(value, maxStoredTextLength)
+function toText(value: unknown): string {
+  try {
+    return typeof value === 'string' ? value : formatValue(value, maxStoredTextLength)
+  } catch {
+    // A value that cannot be formatted, such as a circular one, must not end the run.
+    return '…'
+  }
+}
 
 export class BrokerContentRecorder implements BrokerObserver {
   readonly #log: StoreLog

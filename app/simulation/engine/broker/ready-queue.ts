@@ -60,9 +60,9 @@ export class ReadyQueue<M extends Sequenced> {
     if (remaining.length === this.length) return
     while (this.shift() !== undefined);
     for (const message of remaining) {
-this.#requeued.unshift(message)
-this.observer?.added(message)
-}
+      this.#requeued.unshift(message)
+      this.observer?.added(message)
+    }
   }
 
   /** Returns all messages in delivery order. */

@@ -35,6 +35,10 @@ function applySkew(sim: CrashFaultContext, { target, stepMs = 0, driftPpm }: Ske
       readingUs: readWallClockUs(replica.wallClock, sim.now) + Math.round(stepMs * 1000),
       driftPpm: driftPpm ?? replica.wallClock?.driftPpm ?? 0,
     }
+    const cache = sim.storeLog?.history.caches.findLast(
+      ({ lane }) => lane === replica.instance.lane,
+    )
+    cache?.clocks.push(replica.wallClock)
   }
 }
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../../app/model/trace/text/format-value.ts'
 import { t } from '../../../base/i18n/translate.ts'
+import { showData } from '../../../base/store/visible-panes.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { getQueueNodeId } from './build-topology.ts'
 import { getMapCardStyle } from './card-position.ts'
@@ -24,6 +25,11 @@ export function QueueCard({ card, health, tabIndex, onFocus }: MapCardProps) {
   const badges = health.conditions.length > 0 && (
     <HealthBadges conditions={health.conditions} widthPx={0} />
   )
+  const openData = () =>
+    showData({
+      queues: queues.map((id) => id.slice(getQueueNodeId('').length)),
+      exchange: card.name,
+    })
   return (
     <div
       role="option"
@@ -31,6 +37,8 @@ export function QueueCard({ card, health, tabIndex, onFocus }: MapCardProps) {
       className={card.topics.length > 0 ? 'map-card broker' : 'map-card queue'}
       data-health={getHealthLevel(health.conditions)}
       style={getMapCardStyle(card)}
+      onClick={openData}
+      onKeyDown={({ key }) => key === 'Enter' && openData()}
       tabIndex={tabIndex}
       onFocus={onFocus}
     >

@@ -5,8 +5,9 @@ import type { InstanceStateValue } from '../../../../app/model/trace/indexes/sta
 import { formatValue } from '../../../../app/model/trace/text/format-value.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { showLabFile, showServiceFile } from '../../../base/store/displayed-code.ts'
-import { showRunView } from '../../../base/store/visible-panes.ts'
+import { showData } from '../../../base/store/visible-panes.ts'
 import { showWindowView } from '../../../base/store/window-view.ts'
+import { parseStoreHistory } from '../../../workspace/current-run/parse-store-history.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { useLaneColors } from '../use-displayed-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
@@ -28,6 +29,7 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
   const indexes = useRun((run) => run.indexes)
   const fullTrace = useRun((run) => (run.cover?.run ?? run).indexes)
   const row = useRun((run) => run.cursorRow)
+  const stores = useRun((run) => run.stores)
   const colors = useLaneColors()
   const isShared = card.chips > 0
   const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
@@ -69,6 +71,9 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
     else showLabFile(executing.file)
     showWindowView('code')
   }
+  const openData = () => showData({ owners: [service, ...instances.map(({ name }) => name)] })
+  // A cache has no code of its own.
+  const isCache = () => parseStoreHistory(stores)?.caches.some(({ lane }) => lane === instance.lane)
   return (
     <div
       role="option"
@@ -76,10 +81,12 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
       className={`map-card service ${state}`}
       data-health={level}
       style={getMapCardStyle(card, colors(instance.lane))}
-      onClick={openCode}
-      onDoubleClick={() => showRunView('tables')}
+      onClick={({ target }) =>
+        (target as Element).closest('.map-disk') || isCache() ? openData() : openCode()
+      }
+      onDoubleClick={openData}
       onKeyDown={({ key, shiftKey }) => {
-        if (key === 'Enter') shiftKey ? showRunView('tables') : openCode()
+        if (key === 'Enter') shiftKey || isCache() ? openData() : openCode()
       }}
       tabIndex={tabIndex}
       onFocus={onFocus}

@@ -1,5 +1,5 @@
 import { t } from '../../../base/i18n/translate.ts'
-import { showRunView } from '../../../base/store/visible-panes.ts'
+import { showData } from '../../../base/store/visible-panes.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
@@ -15,7 +15,7 @@ export function SharedDatabaseCard({ card, health, tabIndex, onFocus }: MapCardP
   const row = useRun((run) => run.cursorRow)
   const name = parseDatabaseNodeId(card.nodeId)!
   const state = getDatabaseFaultState(indexes, name, row)
-  const showTables = () => showRunView('tables')
+  const showTables = () => showData({ owners: [...getDatabaseTableOwners(indexes, name)] })
   return (
     <div
       role="option"

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { OriginSubject } from '../../../../app/model/protocol/value-origins.ts'
 import { t } from '../../../base/i18n/translate.ts'
-import { askForOrigin } from './origin-store.ts'
+import { askForOrigin } from '../../../workspace/stepping/origin-store.ts'
 import './origin.css'
 
 /** Makes a displayed value ask for its origin. */

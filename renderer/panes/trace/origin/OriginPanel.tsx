@@ -7,9 +7,9 @@ import { highlightCode } from '../../../base/controls/highlight-code.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { getLaneColor } from '../../../base/theme/colors.ts'
 import { listServicesInColorOrder } from '../../../workspace/current-run/service-order.ts'
+import { closeOrigin, type OriginQuestion } from '../../../workspace/stepping/origin-store.ts'
 import { jumpToStep, selectEvent, useStepping } from '../../../workspace/stepping/stepping-store.ts'
 import { openInEditor } from '../trace-actions.ts'
-import { closeOrigin, type OriginQuestion } from './origin-store.ts'
 import './origin.css'
 
 const maxExcerptLines = 6

@@ -25,7 +25,8 @@ function listElements<T>(items: Iterable<T>, size: number, format: (item: T) => 
 /** `FieldMap.list` is not used, because it can draw a random number. */
 function readContents({ value }: KeyspaceEntry): Contents {
   if (typeof value === 'string') return { text: value }
-  if (value instanceof MemberSet) return listElements(value.fields.keys(), value.fields.size, String)
+  if (value instanceof MemberSet)
+    return listElements(value.fields.keys(), value.fields.size, String)
   if (value instanceof FieldMap)
     return listElements(value.fields, value.fields.size, ([name, text]) => `${name}: ${text}`)
   if (value instanceof ElementList)

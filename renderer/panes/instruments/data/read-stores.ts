@@ -7,7 +7,7 @@ import type {
   QueueEntry,
   QueueHistory,
   StoreMoment,
-} from '../../model/protocol/store-history.ts'
+} from '../../../../app/model/protocol/store-history.ts'
 
 export const hasOccurred = (moment: StoreMoment | undefined, now: StoreMoment): boolean =>
   moment !== undefined &&
@@ -21,6 +21,27 @@ export function listExisting<T extends Lifetime>(items: readonly T[], now: Store
 export function readQueue({ entries }: QueueHistory, now: StoreMoment): QueueEntry[] {
   const rank = ({ consumer }: QueueEntry) => Number(consumer === undefined)
   return listExisting(entries, now).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
+}
+
+/** Returns the first time at which a queue was longest, or null if it stayed empty until `endUs`. */
+export function findPeakUs({ entries }: QueueHistory, endUs: number): number | null {
+  const changes = entries
+    .flatMap(({ from, until }) => [
+      { atUs: from.atUs, delta: 1 },
+      { atUs: until?.atUs ?? Infinity, delta: -1 },
+    ])
+    .filter(({ atUs }) => atUs <= endUs)
+    .sort((a, b) => a.atUs - b.atUs || a.delta - b.delta)
+  let peakUs: number | null = null
+  let maxLength = 0
+  let length = 0
+  for (const { atUs, delta } of changes) {
+    length += delta
+    if (length <= maxLength) continue
+    maxLength = length
+    peakUs = atUs
+  }
+  return peakUs
 }
 
 export interface PartitionContents {

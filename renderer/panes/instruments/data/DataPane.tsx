@@ -5,20 +5,29 @@ import { Button } from '../../../base/controls/Button.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
+import { panesStore } from '../../../base/store/visible-panes.ts'
 import { useStore } from '../../../create-store.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { getRunNotReproducibleMessage } from '../../../workspace/run-settings/not-reproducible-notice.ts'
-import { DatabaseTablesView } from './DatabaseTablesView.tsx'
+import { DataAtPlayhead } from './DataAtPlayhead.tsx'
 import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
 import { SqlConsole } from './SqlConsole.tsx'
 
-/** Shows either the table rows at the cursor or the SQL console. */
-export function TablesPane() {
+// The console must not hide a part that the user chooses on the map.
+let lastSelection = panesStore.get().selectedData
+panesStore.subscribe(() => {
+  const { selectedData } = panesStore.get()
+  if (selectedData !== null && selectedData !== lastSelection) sqlQueryStore.set({ open: false })
+  lastSelection = selectedData
+})
+
+/** Shows either the data at the playhead or the SQL console. */
+export function DataPane() {
   const open = useStore(sqlQueryStore, (state) => state.open)
   const hasRows = useRun(({ rows }) => rows > 0)
   const isMeasured = useRun(({ spec }) => isRealTimeHost(spec?.host))
   useSavedQueries()
-  if (!hasRows || !open) return <DatabaseTablesView />
+  if (!hasRows || !open) return <DataAtPlayhead />
   if (!isMeasured) return <SqlConsole />
   return (
     <EmptyState>
