@@ -1,9 +1,9 @@
 /** Data agrees with what the broker and the cache tell their own clients. */
 import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { StoreHistory } from '../../app/model/protocol/store-history.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { findMessageSendRow } from '../../app/model/trace/message-endpoints.ts'
+import type { StoreHistory } from '../../app/model/trace/store-history.ts'
 import {
   listExisting,
   readCache,

@@ -1,4 +1,4 @@
-import type { StoreHistory } from '../../../app/model/protocol/store-history.ts'
+import type { StoreHistory } from '../../../app/model/trace/store-history.ts'
 
 /** A history can take several megabytes, so only the latest one stays parsed. */
 let latest: { readonly json: string; readonly history: StoreHistory } | undefined

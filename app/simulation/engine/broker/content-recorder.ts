@@ -4,7 +4,7 @@ import type {
   NamedValues,
   PartitionHistory,
   QueueHistory,
-} from '../../../model/protocol/store-history.ts'
+} from '../../../model/trace/store-history.ts'
 import { formatValue } from '../../../model/trace/text/format-value.ts'
 import { maxStoredTextLength, type StoreLog } from '../recording/store-log.ts'
 import { fromUtf8 } from '../sockets/utf8.ts'

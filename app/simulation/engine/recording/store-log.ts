@@ -1,5 +1,5 @@
 /** Holds the history of a displayed run's queues, logs, and caches, and limits its size. */
-import type { Lifetime, StoreHistory, StoreMoment } from '../../../model/protocol/store-history.ts'
+import type { Lifetime, StoreHistory, StoreMoment } from '../../../model/trace/store-history.ts'
 
 const maxItems = 100_000
 const maxCharacters = 8_000_000

@@ -1,4 +1,4 @@
-import type { CacheHistory, StoreMoment } from '../../../../app/model/protocol/store-history.ts'
+import type { CacheHistory, StoreMoment } from '../../../../app/model/trace/store-history.ts'
 import { formatDuration } from '../../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { t } from '../../../base/i18n/translate.ts'

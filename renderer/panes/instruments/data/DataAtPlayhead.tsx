@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import type { StoreHistory } from '../../../../app/model/protocol/store-history.ts'
 import { getServiceOfInstance } from '../../../../app/model/trace/fault-target-names.ts'
+import type { StoreHistory } from '../../../../app/model/trace/store-history.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'

@@ -1,10 +1,10 @@
 import { Fragment } from 'react'
+import { findMessageSendRow } from '../../../../app/model/trace/message-endpoints.ts'
 import type {
   NamedValues,
   QueueEntry,
   StoredMessage,
-} from '../../../../app/model/protocol/store-history.ts'
-import { findMessageSendRow } from '../../../../app/model/trace/message-endpoints.ts'
+} from '../../../../app/model/trace/store-history.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { t } from '../../../base/i18n/translate.ts'

@@ -4,7 +4,7 @@ import type {
   QueueHistory,
   StoredMessage,
   StoreMoment,
-} from '../../../../app/model/protocol/store-history.ts'
+} from '../../../../app/model/trace/store-history.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { getRowTimeUs } from '../../../workspace/current-run/run-state.ts'

@@ -7,7 +7,7 @@ import type {
   QueueEntry,
   QueueHistory,
   StoreMoment,
-} from '../../../../app/model/protocol/store-history.ts'
+} from '../../../../app/model/trace/store-history.ts'
 
 export const hasOccurred = (moment: StoreMoment | undefined, now: StoreMoment): boolean =>
   moment !== undefined &&

@@ -4,7 +4,7 @@ import type {
   CacheHistory,
   CacheKeyVersion,
   CacheValue,
-} from '../../../../model/protocol/store-history.ts'
+} from '../../../../model/trace/store-history.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { StoreLog } from '../../../engine/recording/store-log.ts'
 import { ElementList, FieldMap, MemberSet, SortedSet } from './collections.ts'
