@@ -7,10 +7,11 @@ import {
   maxEncodedLine,
   moduleLineBase,
 } from '../app/model/trace/source-lines.ts'
-import { getStatementRange } from './compile/ast-traversal.ts'
+import { getStatementRange, hasTopLevelAwait } from './compile/ast-traversal.ts'
 import { checkIdentifiers } from './compile/check-identifiers.ts'
 import { extractLabLinks } from './compile/extract-lab-imports.ts'
 import { extractModuleLinks } from './compile/extract-module-imports.ts'
+import { convertSdkRequires } from './compile/extract-requires.ts'
 import { instrumentSourceFile } from './compile/instrument.ts'
 import { MeteringInstrumentation } from './compile/instrument-metering.ts'
 import { ProbePlan } from './compile/probes/probe-plan.ts'
@@ -75,7 +76,11 @@ const recentTrees = new Map<string, StripTypesResult>()
 const maxRecentTrees = 40
 
 function parseService(file: string, source: string): StripTypesResult {
-  const parsed = recentTrees.get(source) ?? stripTypesAndParse(file, source, true)
+  let parsed = recentTrees.get(source) ?? stripTypesAndParse(file, source, true)
+  if (parsed.ok) {
+    const converted = convertSdkRequires(parsed.text, parsed.tree)
+    if (converted !== parsed.text) parsed = stripTypesAndParse(file, converted, true)
+  }
   if (parsed.ok) recentTrees.set(source, parsed)
   if (recentTrees.size > maxRecentTrees) recentTrees.delete(recentTrees.keys().next().value!)
   return parsed
@@ -96,8 +101,8 @@ function compile(
   const sourceFile = new SourceFile(file, kind, stripped.text, stripped.tree)
   try {
     const module = emit(sourceFile, lineOffset, isMetered, probeLevel)
-    const problem = sourceFile.firstProblem()
-    return problem ? { ok: false, problem } : { ok: true, module }
+    const problem = sourceFile.getProblem()
+    return problem ? { ok: false, problem, links: module.links ?? [] } : { ok: true, module }
   } catch (error) {
     // The passes are recursive, so deeply nested code overflows the stack. That is a compile error,
     // not an internal error.
@@ -151,6 +156,7 @@ function emit(
     code: edits.toString(),
     imports,
     ...((isModule || links.length > 0) && { links }),
+    ...(isModule && { isSynchronous: !hasTopLevelAwait(tree), isCommonJs: linked!.isCommonJs }),
     ...(probes && { probes: probes.table }),
     ...(isMetered && { isMetered }),
     ...(kind === 'lab' && { isLabFile: true }),

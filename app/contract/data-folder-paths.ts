@@ -173,7 +173,8 @@ function isLabFile(subfolders: readonly string[], name: string): boolean {
   if (name.endsWith('.patch')) return isCodeFolder(subfolders, 1 + maxPatchDepth)
   if (name === sharedManifestFile) return subfolders.length === 0
   // Modules are in subfolders of `services/` or of a variant's folder.
-  return name.endsWith('.ts') && isCodeFolder(subfolders, 1 + maxModuleDepth)
+  const isCode = name.endsWith('.ts') || (subfolders.length > 0 && /\.[cm]?[jt]s$/.test(name))
+  return isCode && isCodeFolder(subfolders, 1 + maxModuleDepth)
 }
 
 function isCodeFolder(subfolders: readonly string[], maxDepth: number): boolean {

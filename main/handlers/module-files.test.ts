@@ -46,7 +46,7 @@ test('rejects a path that is not a module', async () => {
 })
 
 test('finds modules that another editor wrote and reports an invalid path', async () => {
-  const others = ['node_modules/zod/index.ts', '.git/hook.ts', 'lib/Jitter.ts']
+  const others = ['node_modules/zod/index.ts', '.git/hook.ts', 'lib/my jitter.ts']
   start({
     [stored]: '// retry',
     ...Object.fromEntries(others.map((name) => [`workspace/${lab}/${name}`, ''])),
@@ -56,7 +56,9 @@ test('finds modules that another editor wrote and reports an invalid path', asyn
   const { edits, summary } = await client.openLab({ lab })
   expect(edits).toEqual({ [file]: '// retry' })
   expect(summary.edited).toBe(true)
-  expect(notices).toEqual([expect.stringMatching(/^lib\/Jitter\.ts is not used because its path/)])
+  expect(notices).toEqual([
+    expect.stringMatching(/^lib\/my jitter\.ts is not used because its path/),
+  ])
 })
 
 test('keeps an external change that a save replaces, and exports both versions', async () => {

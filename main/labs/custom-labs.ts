@@ -5,6 +5,7 @@ import path from 'node:path'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { blankLabFiles } from '../../app/model/lab/lab-templates.ts'
+import { listSourcePaths } from '../../app/model/lab/select-code-files.ts'
 import { labIdSchema } from '../../app/model/protocol/input-schemas.ts'
 import { renameWithRetries } from '../../workers/retry-rename.ts'
 import { AtomicWriter, temporaryFileSuffix } from '../storage/atomic-writer.ts'
@@ -54,7 +55,7 @@ export class CustomLabStore {
 
   /** Returns the latest text of a file, including unsaved changes, or null if it has none. */
   readFile(id: string, file: string): string | null {
-    const target = path.join(this.#getLabFolder(id), file)
+    const target = this.#findSource(id, file)
     const unsaved = this.#writer.unsaved(target)
     if (unsaved !== undefined) return unsaved
     try {
@@ -72,7 +73,7 @@ export class CustomLabStore {
     text: string | null,
     baseHash?: string | null,
   ): Promise<void> {
-    const target = path.join(this.#getLabFolder(id), file)
+    const target = this.#findSource(id, file)
     // The editor shows a file that is not UTF-8 with replacement characters, which loses bytes.
     const isReplaceable = this.#writer.unsaved(target) !== undefined || backUpUnlessUtf8(target)
     const subject = { lab: id, file, kind: 'lab' } as const
@@ -184,6 +185,12 @@ export class CustomLabStore {
         from,
       )
     }
+  }
+
+  /** The app shows `server.js` as `server.ts`, and saves its edits in the original file. */
+  #findSource(id: string, file: string): string {
+    const paths = listSourcePaths(file).map((name) => path.join(this.#getLabFolder(id), name))
+    return paths.find((candidate) => existsSync(candidate)) ?? paths[0]!
   }
 
   #getLabFolder(id: string): string {

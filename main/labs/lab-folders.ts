@@ -12,6 +12,7 @@ import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { expandLabFolder, isCatalogFile, validateLabFolder } from '../../app/model/lab/lab-files.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/model/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/model/lab/parse-note.ts'
+import { renameJavaScriptFiles } from '../../app/model/lab/select-code-files.ts'
 import { labIdSchema } from '../../app/model/protocol/input-schemas.ts'
 import type { LabFiles, RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { CustomLabStore } from './custom-labs.ts'
@@ -105,7 +106,7 @@ export class LabFolderReader {
     const folder = path.join(this.#folder, labIdSchema.parse(id))
     const onDisk = readFiles(folder)
     const latest = this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk
-    const files = expandLabFolder(latest)
+    const files = expandLabFolder(renameJavaScriptFiles(latest))
     if (files['lab.ts'] === undefined) return null
     const cached = this.#cache.get(id)
     if (cached !== undefined && isDeepStrictEqual(cached.files.files, files)) return cached
@@ -172,7 +173,7 @@ export const blankNote: ParsedNote = {
 function describeEncodingFault(folder: string, name: string): string[] {
   try {
     const bytes = readFileSync(path.join(folder, name))
-    if (!/\.(?:ts|md|patch|json)$/.test(name)) return []
+    if (!/\.(?:[cm]?[jt]s|md|patch|json)$/.test(name)) return []
     if (detectTextEncoding(bytes) !== 'utf-8') return [`${name} is UTF-16. Save the file as UTF-8.`]
     readUserText(name, bytes)
     return []

@@ -18,8 +18,14 @@ import { formatBundleLicenses } from './licenses.mjs'
 import { patchAmqplib } from './patch-amqplib.ts'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
 import { addIgnoredOptionWarnings } from './patch-events.ts'
-import { findReplacedSource, findSubstitute, patchEtag } from './patch-http-libraries.ts'
+import {
+  findReplacedSource,
+  findSubstitute,
+  patchAxios,
+  patchEtag,
+} from './patch-http-libraries.ts'
 import { patchKafkajs } from './patch-kafkajs.ts'
+import { patchServiceLibraries } from './patch-service-libraries.ts'
 
 const allPackages = [...bundledPackages, ...supportPackages]
 const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
@@ -63,7 +69,11 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
       if (/node_modules[\\/]events[\\/]events\.js$/.test(id)) return addIgnoredOptionWarnings(code)
       return /node_modules[\\/]buffer[\\/]index\.js$/.test(id)
         ? addBase64UrlEncoding(code)
-        : (patchAmqplib(code, id) ?? patchKafkajs(code, id) ?? patchEtag(code, id))
+        : (patchAmqplib(code, id) ??
+            patchKafkajs(code, id) ??
+            patchEtag(code, id) ??
+            patchAxios(code, id) ??
+            patchServiceLibraries(code, id))
     },
   }
   const bundle = await rolldown({

@@ -1,4 +1,6 @@
 /** Replaces the parts of Express and axios that need files, a terminal, or a real socket. */
+import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
+import { replacedPinoSources } from './patch-service-libraries.ts'
 
 const substitutes: ReadonlyMap<string, string> = new Map([
   ['debug', 'debug/src/browser.js'],
@@ -13,33 +15,47 @@ export function findSubstitute(specifier: string, importer = ''): string | null 
   return importer.includes('node_modules') ? (substitutes.get(specifier) ?? null) : null
 }
 
-/** Sends requests with axios's own `fetch` adapter, and reports errors as its Node.js one does. */
-const axiosAdapter = `import { getFetch } from './fetch.js'
-const { warn } = require('orrery:warnings')
-const ignoredOptions = ['httpAgent', 'httpsAgent', 'proxy', 'socketPath', 'maxRedirects']
-function toNodeError(error, config) {
-  if (error.code === 'ETIMEDOUT') {
-    error.message = config.timeoutErrorMessage || 'timeout of ' + config.timeout + 'ms exceeded'
-    if (!config.transitional?.clarifyTimeoutError) error.code = 'ECONNABORTED'
-  } else if (error.code === 'ERR_NETWORK' && error.cause?.code) {
-    const isClosed = error.cause.code === 'UND_ERR_SOCKET'
-    error.code = isClosed ? 'ECONNRESET' : error.cause.code
-    error.message = isClosed ? 'socket hang up' : error.cause.message
-  }
-  return error
-}
-export default function httpAdapter(config) {
-  for (const name of ignoredOptions)
-    if (config[name]) warn('In the simulation, axios ignores its option ' + name + '.')
-  return getFetch(config)(config).catch((error) => { throw toNodeError(error, config) })
-}`
+const adapter = 'lib/adapters/http.js'
+
+/** axios keeps its Node.js adapter, without proxies and HTTP/2. */
+const axiosEdits: readonly PackageEdit[] = [
+  [
+    adapter,
+    "import HttpsProxyAgent from 'https-proxy-agent';",
+    "import { warn } from 'orrery:warnings';",
+  ],
+  [adapter, "import http2 from 'http2';", ''],
+  [
+    adapter,
+    "const configProxy = own('proxy');",
+    `const configProxy = false;
+    if (own('proxy') || ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'].some((name) => process.env[name]))
+      warn('In the simulation, axios ignores its proxy.');`,
+  ],
+  [
+    adapter,
+    'const isHttp2 = httpVersion === 2;',
+    "const isHttp2 = false; if (httpVersion === 2) warn('In the simulation, axios uses HTTP/1.1 instead of HTTP/2.');",
+  ],
+  // As with `fetch`, a URL can contain the name of an instance, such as `http://stock#2/items`.
+  [
+    adapter,
+    'new URL(fullPath, urlBase)',
+    String.raw`new URL(String(fullPath).replace(/^(https?:\/\/[\w.-]+)#(?=\d+([:/?]|$))/, (_, host) => host + '-'), urlBase)`,
+  ],
+  [adapter, "utils.kindOf(process) === 'process'", 'true'],
+]
+
+export const patchAxios = (source: string, id: string): string | null =>
+  applyPackageEdits('axios', axiosEdits, source, id)
 
 const refuseFiles = (feature: string): string =>
   `module.exports = function () { require('orrery:warnings').refuse('${feature}', 'A service has no files') }`
 
 const replacedSources: Readonly<Record<string, string>> = {
-  'axios/lib/adapters/http.js': axiosAdapter,
-  'axios/lib/platform/node/index.js': "export { default } from '../browser/index.js'",
+  ...replacedPinoSources,
+  'axios/lib/helpers/Http2Sessions.js': 'export default class {}',
+  'follow-redirects/debug.js': 'module.exports = () => {}',
   'axios/lib/platform/node/classes/FormData.js': 'export default null',
   'express/lib/view.js': refuseFiles('res.render()'),
   'send/index.js': refuseFiles('res.sendFile()'),

@@ -42,7 +42,7 @@ test('gives the responses and errors that Node.js gives', async () => {
   const { texts, result } = await run(
     "import { createApp } from './lib/probe.ts'\ncreateApp().listen(3000)",
     "import { probe } from './lib/probe.ts'",
-    "for (const line of await probe('http://shop')) log(line)",
+    "for (const line of await probe('http://shop:3000')) log(line)",
   )
   expect(texts).toEqual(expected)
   expect(result.remarks).toEqual([])
@@ -55,7 +55,7 @@ test('a handler behind a body parser stays in its request', async () => {
   const { logs } = await run(
     server,
     "import axios from 'axios'",
-    "await axios.post('http://shop', { n }); log('done')",
+    "await axios.post('http://shop:3000', { n }); log('done')",
   )
   expect(logs.map(({ text }) => text)).toEqual(['1', 'done'])
   expect(logs[0]!.request).toBe(logs[1]!.request)
@@ -75,12 +75,12 @@ test.each([
     app.get('/', (req, res) => res.send(status))
     app.listen(3000)`)
   const body = `const controller = new AbortController()
-    fetch('http://shop/ship', { method: 'POST', signal: controller.signal }).catch(() => {})
+    fetch('http://shop:3000/ship', { method: 'POST', signal: controller.signal }).catch(() => {})
     await sleep(1500)
     ${abort}
-    await fetch('http://shop/cancel', { method: 'POST' })
+    await fetch('http://shop:3000/cancel', { method: 'POST' })
     await sleep(4000)
-    log(await (await fetch('http://shop')).text())`
+    log(await (await fetch('http://shop:3000')).text())`
   expect((await run(server, '', body)).texts).toEqual([status])
 })
 
@@ -104,7 +104,7 @@ test.each([
     const server = app.listen(3000)
     ${listener}`)
   const body =
-    "log(await axios('http://shop').then(({ status }) => status, (error) => error.status ?? error.code))"
+    "log(await axios('http://shop:3000').then(({ status }) => status, (error) => error.status ?? error.code))"
   const { texts } = await run(server, "import axios from 'axios'", body, stopShop)
   expect(texts.at(-1)).toBe(expected)
 })
@@ -123,7 +123,7 @@ test.each([
     import axiosRetry from 'axios-retry'
     axiosRetry(axios, { retryDelay: () => 1000, ${option} })`
   const body =
-    "await axios.post('http://shop/orders').catch((error) => log(error.code, error.message))"
+    "await axios.post('http://shop:3000/orders').catch((error) => log(error.code, error.message))"
   expect((await run(server, imports, body)).texts).toEqual(expected)
 })
 
@@ -135,13 +135,10 @@ test.each([
     "app.get('/', async (req, res) => { res.write('a'); await delay(5); res.end() })",
     'cannot be streamed',
   ],
-  [
-    "app.get('/', (req, res) => req.socket.destroy())",
-    'cannot close the connection of one request',
-  ],
-  ['server.timeout = 100', 'ignores its timeout'],
+  ["app.get('/', (req, res) => res.json(req.socket.bytesRead))", "has no 'bytesRead'"],
+  ['server.keepAliveTimeout = 100', 'ignores its keepAliveTimeout'],
 ])('warns about %s', async (code, warning) => {
   const server = withExpress(`const server = app.listen(3000)\n${code}`)
-  const { result } = await run(server, '', "await (await fetch('http://shop')).text()")
+  const { result } = await run(server, '', "await (await fetch('http://shop:3000')).text()")
   expect(result.remarks).toMatchObject([{ message: expect.stringContaining(warning) }])
 })

@@ -25,7 +25,8 @@ test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', asyn
   )
   const lines = supported.map(
     (specifier, i) => `import * as module${i} from '${specifier}'
-      if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0) log('${specifier}')`,
+      // dotenv/config has only a side effect.
+      if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0 || ${specifier === 'dotenv/config'}) log('${specifier}')`,
   )
   // On threads, loading takes real time.
   const { result, texts } = await run(lines.join('\n'), host, 6_000)

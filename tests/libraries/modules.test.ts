@@ -100,7 +100,7 @@ describe('modules', () => {
   test.each<[string, Record<string, string>, string, number, RegExp]>([
     ["import './lib/b.ts'", module, 'app.ts', 2, /cannot find '.\/lib\/b.ts'.*: lib\/a.ts\./],
     ["import '../lab.ts'", {}, 'app.ts', 2, /cannot find '..\/lab.ts'.*no modules yet/],
-    ["import './other.ts'", { 'other.ts': '' }, 'app.ts', 2, /is a service file and not a module/],
+    ["import './app.ts'", { 'other.ts': '' }, 'app.ts', 2, /is a service file and not a module/],
     ["import { b } from './lib/a.ts'; b()", module, 'app.ts', 2, /has no export named `b`/],
     ["import { toString } from './lib/a.ts'; toString()", module, 'app.ts', 2, /no export named/],
     ["import a from './lib/a.ts'; a()", module, 'app.ts', 2, /has no default export/],

@@ -119,12 +119,12 @@ test("accepts a folder that only overrides one of the lab's modules", () => {
 })
 
 test('explains why an imported file cannot be a module', () => {
-  const order = "import { a } from './helpers.ts'\nimport { b } from './lib/retryPolicy.ts'"
-  expect(read({ 'order.ts': order, 'helpers.ts': '', 'lib/retryPolicy.ts': '' })).toEqual({
+  const order = "import { a } from './helpers.ts'\nimport { b } from './lib/retry policy.ts'"
+  expect(read({ 'order.ts': order, 'helpers.ts': '', 'lib/retry policy.ts': '' })).toEqual({
     code: { 'order.ts': order },
     warnings: [
       expect.stringMatching(/^helpers\.ts is ignored .* move it to a subfolder, such as .*lib/),
-      expect.stringMatching(/^lib\/retryPolicy\.ts is ignored .* only lowercase letters/),
+      expect.stringMatching(/^lib\/retry policy\.ts is ignored .* only letters/),
     ],
   })
 })

@@ -13,17 +13,13 @@ import {
   formatList,
   suggestAlternatives,
 } from '../../app/model/lab/name-suggestions.ts'
+import { listRelativeImports } from '../../app/model/lab/relative-imports.ts'
 import type { SharedManifest } from '../../app/model/lab/shared-manifest.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { readTextArgument } from './args/read-text-argument.ts'
 import { UsageError } from './args/usage-error.ts'
 import { statIfPresent } from './lab-folder/paths.ts'
-import {
-  isTestOrDeclaration,
-  listNestedSources,
-  listRelativeImports,
-  readModules,
-} from './read-modules.ts'
+import { isTestOrDeclaration, listNestedSources, readModules } from './read-modules.ts'
 
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
 const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i

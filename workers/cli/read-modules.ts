@@ -9,30 +9,12 @@ import {
   moduleNameRule,
 } from '../../app/model/lab/lab-files.ts'
 import { formatList } from '../../app/model/lab/name-suggestions.ts'
+import { listRelativeImports } from '../../app/model/lab/relative-imports.ts'
 
 const maxListedFiles = 3
 
-export interface RelativeImport {
-  /** The path of the imported file, relative to the folder of the services. */
-  readonly target: string
-  readonly isTypeOnly: boolean
-}
-
 export const isTestOrDeclaration = (file: string): boolean =>
   /\.(?:d|test|spec)\.[cm]?[jt]s$/.test(file)
-
-/**
- * Lists the relative imports of a file. It matches text instead of parsing it, so that a file with
- * a syntax error reaches the compiler together with its modules.
- */
-export function listRelativeImports(file: string, text: string): RelativeImport[] {
-  const pattern = /(\b(?:import|export)\s+type\s[^'"=;]*)?['"](\.\.?\/[^'"\n]+)['"]/g
-  return [...text.matchAll(pattern)].flatMap(([, typeKeyword, specifier]) => {
-    const stem = path.posix.join(path.posix.dirname(file), specifier!).replace(/\.[jt]s$/, '')
-    const targets = [`${stem}.ts`, path.posix.join(stem, 'index.ts')]
-    return targets.map((target) => ({ target, isTypeOnly: typeKeyword !== undefined }))
-  })
-}
 
 /**
  * Reads the modules that override a file in `base` or that the code imports, directly or

@@ -5,13 +5,14 @@
 
 import { omitRewordedCopies } from '../../app/content/revisions/match-base-files.ts'
 import { findKnob } from '../../app/model/lab/knob-names.ts'
-import { isModuleFile, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
+import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import {
   findClosestName,
   formatList,
   suggestAlternatives,
 } from '../../app/model/lab/name-suggestions.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
+import { selectModules } from '../../app/model/lab/relative-imports.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import {
@@ -161,11 +162,12 @@ function warnAboutUndeclaredServices(
   spec: RunSpec,
   { services }: LabDescription,
 ): void {
-  for (const [file, text] of Object.entries(resolveVariantFiles(spec.lab.files, spec.variant)!)) {
+  const files = resolveVariantFiles(spec.lab.files, spec.variant)!
+  const modules = selectModules(files, services)
+  for (const [file, text] of Object.entries(files)) {
     const service = file.replace(/(@.*)?\.ts$/, '')
     // A file without this import might only declare types.
-    if (isModuleFile(file) || services.includes(service) || !/^import (?!type )/m.test(text))
-      continue
+    if (file in modules || services.includes(service) || !/^import (?!type )/m.test(text)) continue
     terminal.warnOnce(
       `${resolveSourcePath(spec, file)} does not run as "${service}" because lab.ts declares no such service. ` +
         'Declare it, or move the file to a subfolder such as services/lib/ if it is a module.',

@@ -37,3 +37,13 @@ export function getStatementRange(tree: Program): { start: number; end: number }
   const last = tree.body.at(-1)
   return first && last ? { start: first.start, end: last.end } : null
 }
+
+/** Returns whether a node awaits outside of its functions. */
+export function hasTopLevelAwait(node: AnyNode): boolean {
+  if (isFunctionNode(node)) return false
+  let isFound = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)
+  forEachAstChild(node, (child) => {
+    isFound ||= hasTopLevelAwait(child)
+  })
+  return isFound
+}

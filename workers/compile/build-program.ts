@@ -1,5 +1,5 @@
 /** Resolves the imports of a compiled service into the modules and libraries that it needs. */
-import path from 'node:path'
+import { listImportTargets } from '../../app/model/lab/relative-imports.ts'
 import { findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
 import type {
   CompiledLibrary,
@@ -8,31 +8,27 @@ import type {
   ModuleLink,
 } from '../../app/model/protocol/compiled-module.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
-import { createCompileProblem } from './source-file.ts'
+import { combineProblems, createCompileProblem } from './source-file.ts'
 
 export interface ProgramSources {
   /** The paths of all service files and modules, such as `shop.ts` and `lib/retry.ts`. */
   readonly files: readonly string[]
+  /** Those of the files that can be imported. */
+  readonly modules: readonly string[]
   readonly compileModule: (file: string) => CompileResult
   /** Returns the bundled library that provides a specifier, or null. */
   readonly findLibrary: (specifier: string) => CompiledLibrary | null
 }
 
-class ProgramError extends Error {
-  readonly problem: RunProblem
-  constructor(problem: RunProblem) {
-    super(problem.message)
-    this.problem = problem
-  }
-}
-
-/** Returns the service with its `program`, or unchanged if it imports only the SDK. */
+/** Returns the service with its `program`, or one problem with the errors of all its files. */
 export function buildLinkedProgram(
-  service: CompiledModule,
+  serviceFile: string,
+  service: CompileResult,
   sources: ProgramSources,
 ): CompileResult {
-  if (service.links === undefined) return { ok: true, module: service }
-  const modules = new Map<string, CompiledModule>()
+  const problems: RunProblem[] = []
+  const modules: CompiledModule[] = []
+  const seenFiles = new Set<string>()
   const libraries = new Set<CompiledLibrary>()
   const seenSpecifiers = new Set<string>()
 
@@ -46,64 +42,69 @@ export function buildLinkedProgram(
     for (const dependency of (builtin ?? library)?.requires ?? []) addPackage(dependency)
   }
 
-  /** `importers` is the chain of files from the service to `module`, including both. */
-  const resolveLinks = (module: CompiledModule, importers: readonly string[]): CompiledModule => {
-    const resolve = (link: ModuleLink): ModuleLink => {
+  /**
+   * `importers` is the chain of `import` statements that ends with the compiled file. A `require`
+   * starts a new chain, because it can be circular.
+   */
+  const resolveLinks = (compiled: CompileResult, importers: readonly string[]): ModuleLink[] => {
+    const importer = importers.at(-1)!
+    if (!compiled.ok) problems.push(compiled.problem)
+    const { links = [] } = compiled.ok ? compiled.module : compiled
+    return links.map((link) => {
       if (!link.from.startsWith('.')) {
         addPackage(link.from)
         return link
       }
-      const file = resolveRelativeImport(link, importers, sources.files)
-      if (!modules.has(file)) {
-        const result = sources.compileModule(file)
-        if (!result.ok) throw new ProgramError(result.problem)
-        modules.set(file, resolveLinks(result.module, [...importers, file]))
-      }
-      return { ...link, from: file }
-    }
-    return { ...module, links: module.links!.map(resolve) }
+      const chain = link.required === undefined ? importers : []
+      const file = listImportTargets(importer, link.from).find((name) =>
+        sources.files.includes(name),
+      )
+      const reason =
+        file === undefined
+          ? explainMissingFile(link.from, sources)
+          : findImportProblem(link.from, file, chain, sources)
+      if (reason !== null)
+        problems.push(createCompileProblem(importer, 'import', link.line, reason))
+      else addModule(file!, chain)
+      return { ...link, from: file ?? link.from }
+    })
   }
 
-  try {
-    const resolved = resolveLinks(service, [service.file])
-    const program = { modules: [...modules.values()], libraries: [...libraries] }
-    return { ok: true, module: { ...resolved, program } }
-  } catch (error) {
-    if (error instanceof ProgramError) return { ok: false, problem: error.problem }
-    throw error
+  const addModule = (file: string, importers: readonly string[]): void => {
+    if (seenFiles.has(file)) return
+    seenFiles.add(file)
+    const compiled = sources.compileModule(file)
+    const links = resolveLinks(compiled, [...importers, file])
+    if (compiled.ok) modules.push({ ...compiled.module, links })
   }
+
+  const links = resolveLinks(service, [serviceFile])
+  if (!service.ok || problems.length > 0) return { ok: false, problem: combineProblems(problems)! }
+  const program = { modules, libraries: [...libraries] }
+  return { ok: true, module: { ...service.module, links, program } }
 }
 
-function resolveRelativeImport(
-  { from, line }: ModuleLink,
+function explainMissingFile(from: string, { modules }: ProgramSources): string {
+  if (from.endsWith('.json'))
+    return `'${from}' cannot be imported, because it is a JSON file. Rename it to end in .js, and write \`module.exports =\` before its contents`
+  if (/^[./]+services\//.test(from))
+    return `cannot find '${from}'. A subfolder of the services cannot be named services, so rename it, for example to domain`
+  const advice =
+    modules.length > 0
+      ? `The modules of this lab are: ${modules.join(', ')}`
+      : 'This lab has no modules yet'
+  return `cannot find '${from}'. A module is a file in a subfolder of the services, such as lib/retry.ts. ${advice}`
+}
+
+function findImportProblem(
+  from: string,
+  file: string,
   importers: readonly string[],
-  files: readonly string[],
-): string {
-  const importer = importers.at(-1)!
-  const createError = (reason: string): ProgramError =>
-    new ProgramError(createCompileProblem(importer, 'import', line, reason))
-  const stem = path.posix.join(path.posix.dirname(importer), from).replace(/\.[jt]s$|\/$/, '')
-  const file = [`${stem}.ts`, `${stem}/index.ts`].find((candidate) => files.includes(candidate))
-  if (file === undefined) {
-    const modules = files.filter((name) => name.includes('/'))
-    const advice =
-      modules.length > 0
-        ? `The modules of this lab are: ${modules.join(', ')}`
-        : 'This lab has no modules yet'
-    throw createError(
-      `cannot find '${from}'. A module is a file in a subfolder of the services, such as lib/retry.ts. ${advice}`,
-    )
-  }
-  if (!file.includes('/')) {
-    throw createError(
-      `'${from}' cannot be imported, because it is a service file and not a module. Move shared code into a subfolder such as lib/, or use \`import type\` for types`,
-    )
-  }
-  if (importers.includes(file)) {
-    const cycle = [...importers.slice(importers.indexOf(file)), file].join(' → ')
-    throw createError(
-      `circular imports are not supported (${cycle}). Move the code that both files need into a third file`,
-    )
-  }
-  return file
+  { modules }: ProgramSources,
+): string | null {
+  if (!modules.includes(file))
+    return `'${from}' cannot be imported, because it is a service file and not a module. Move shared code into a subfolder such as lib/, or use \`import type\` for types`
+  if (!importers.includes(file)) return null
+  const cycle = [...importers.slice(importers.indexOf(file)), file].join(' → ')
+  return `circular imports are not supported (${cycle}). Move the code that both files need into a third file`
 }

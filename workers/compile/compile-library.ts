@@ -38,7 +38,7 @@ export function compileLibrary(
     })
   }
   instrumentSourceFile(sourceFile, resolveSdkBindings([], names), { kind: 'library' })
-  const problem = sourceFile.firstProblem()
+  const problem = sourceFile.getProblem()
   if (problem !== null) throw new Error(problem.message)
   const code = `return ${sourceFile.edits.toString()}`
   return {

@@ -9,16 +9,21 @@ import {
   findBuiltinModule,
   serviceLinkedGlobals,
 } from '../../app/model/protocol/builtin-modules.ts'
-import type { ImportedBinding, ModuleLink } from '../../app/model/protocol/compiled-module.ts'
+import {
+  commonJsSpecifier,
+  type ImportedBinding,
+  type ModuleLink,
+} from '../../app/model/protocol/compiled-module.ts'
 import {
   bundledPackages,
   listPackageSpecifiers,
   simulatedPackages,
 } from '../../app/model/sdk/libraries.ts'
 import { findTypeofOperands } from './check-identifiers.ts'
+import { commonJsNames, listRequires } from './extract-requires.ts'
 import { getModuleExportName, isEmptyImport } from './rewrite-imports-and-exports.ts'
 import type { ScopeAnalysis } from './scopes.ts'
-import type { SourceFile } from './source-file.ts'
+import { packageListIntroduction, type SourceFile } from './source-file.ts'
 import { unavailableModuleAdvice } from './unavailable-globals.ts'
 
 export interface FileLinks {
@@ -27,12 +32,15 @@ export interface FileLinks {
   readonly reexports: readonly string[]
   /** The globals that are supplied by a link, such as `Buffer`. */
   readonly globals: ReadonlySet<string>
+  /** Whether the file's exports are the value of `module.exports`. */
+  readonly isCommonJs: boolean
 }
 
 const importableSpecifiers: ReadonlySet<string> = new Set([
   ...bundledPackages.flatMap(listPackageSpecifiers),
   'buffer',
   'events',
+  'stream',
 ])
 const packageNames = [...bundledPackages.map(({ name }) => name), ...simulatedPackages].sort()
 
@@ -48,8 +56,12 @@ function describeUnavailableModule(specifier: string): string {
     return `${start}. This package provides: ${listPackageSpecifiers(parent).join(', ')}`
   }
   const advice = unavailableModuleAdvice.get(specifier.replace(/^node:/, ''))
-  const available = `A service can import 'orrery', its own modules, and these packages: ${packageNames.join(', ')}`
-  return [start, ...(advice === undefined ? [] : [advice]), available].join('. ')
+  const available = `${packageListIntroduction} ${packageNames.join(', ')}`
+  return [
+    start,
+    advice ?? 'Remove it, or copy the code that you need into a module such as lib/retry.ts',
+    available,
+  ].join('. ')
 }
 
 /**
@@ -97,6 +109,15 @@ export function extractModuleLinks(
     return [binding]
   }
 
+  const createLink = (specifier: string, start: number): ModuleLink | null => {
+    const from = specifier.replace(/^node:/, '')
+    const line = sourceFile.lines.at(start)
+    if (specifier.startsWith('.') || isImportable(from))
+      return { from, bindings: [], line, encodedLine: lineOffset + line }
+    sourceFile.reportError(start, 'import', describeUnavailableModule(specifier))
+    return null
+  }
+
   for (const statement of sourceFile.tree.body) {
     if (!('source' in statement) || !statement.source) continue
     const specifier = String(statement.source.value)
@@ -104,19 +125,28 @@ export function extractModuleLinks(
     if (specifier === 'orrery') continue
     sourceFile.blank(statement.start, statement.end)
     if (isEmptyImport(sourceFile, statement)) continue
-    const from = specifier.replace(/^node:/, '')
-    if (!specifier.startsWith('.') && !isImportable(from)) {
-      sourceFile.reportError(statement.start, 'import', describeUnavailableModule(specifier))
-      continue
-    }
+    const link = createLink(specifier, statement.start)
+    if (link === null) continue
     const isImport = statement.type === 'ImportDeclaration'
     const bindings = isImport ? listUsedBindings(statement) : bindReexports(statement)
     if (isImport && statement.specifiers.length > 0 && bindings.length === 0) continue
-    const line = sourceFile.lines.at(statement.start)
-    links.push({ from, bindings, line, encodedLine: lineOffset + line })
+    links.push({ ...link, bindings })
   }
 
-  const globals = new Set<string>()
+  const globals = findCommonJsGlobals(sourceFile.tree, names)
+  if (globals.size > 0) {
+    const bindings = [...globals].map((name) => ({ name, as: name }))
+    links.push({ from: commonJsSpecifier, bindings, line: 0, encodedLine: 0 })
+  }
+  for (const { specifier, start } of globals.has('require')
+    ? listRequires(sourceFile, names)
+    : []) {
+    const link = createLink(specifier, start)
+    if (link !== null) links.push({ ...link, required: specifier })
+  }
+  const isCommonJs =
+    globals.size > 0 && !sourceFile.tree.body.some(({ type }) => type.startsWith('Export'))
+
   // A single file that tests `typeof process` finds it undefined, as it does in a browser.
   const isSingleFile = links.length === 0 && lineOffset === 0
   const tested = isSingleFile ? findTypeofOperands(sourceFile.tree) : new Set()
@@ -131,7 +161,14 @@ export function extractModuleLinks(
       encodedLine: 0,
     })
   }
-  return { links, reexports, globals }
+  return { links, reexports, globals, isCommonJs }
+}
+
+/** As in Node.js, an ES module that tests one of these names with `typeof` finds it undefined. */
+function findCommonJsGlobals(tree: Program, { free }: ScopeAnalysis): Set<string> {
+  const used = commonJsNames.filter((global) => free.some(({ name }) => name === global))
+  const isEsModule = tree.body.some(({ type }) => /^(Import|Export)/.test(type))
+  return new Set(used.filter((name) => !isEsModule || !findTypeofOperands(tree).has(name)))
 }
 
 function listExportedLocals(tree: Program): ReadonlySet<string> {

@@ -17,10 +17,11 @@ function problem(result: CompileResult): RunProblem {
   return result.problem
 }
 /**
- * Formats the compile error as `line:column code message`, without the message's location prefix.
+ * Formats the first compile error as `line:column code message`, without its location prefix.
  */
 function formatCompileError(source: string): string {
-  const { code, message, line, column } = problem(compileService('order.ts', source))
+  const found = problem(compileService('order.ts', source))
+  const { code, message, line, column } = found.parts?.[0] ?? found
   expect(message).toMatch(new RegExp(`^order\\.ts, line ${line}: .*\\.$`))
   return `${line}:${column} ${code} ${message.replace(/^.*?: /, '').slice(0, -1)}`
 }
@@ -122,7 +123,7 @@ test.each([
   "import { call as Date } from 'orrery'",
   "import lodash from 'lodash'",
   "export * from 'orrery'",
-  'export default 1',
+  'require(name)',
   "const a = await import('./a.ts')",
   'String(import.meta.url)',
   "log('a')",
@@ -135,7 +136,7 @@ test.each([
   expect(formatCompileError(source)).toMatchSnapshot()
 })
 
-test('reports the first of several errors', () => {
+test('reports several errors in the order of their lines', () => {
   expect(formatCompileError('const ok = 1\nalert(ok)\nprocess.abort()')).toMatch(
     /^2:1 import `alert`/,
   )
@@ -200,7 +201,7 @@ test.each([...serviceOnlyGlobalAdvice, ...serviceOnlyMemberAdvice])(
   (name, advice) => {
     const { message } = problem(compileLab('lab.ts', `export default ${name}(1)`))
     expect(message).toContain(`\`${name}\` is not available. ${advice}`)
-    expect(compileService('order.ts', `${name}(1)`)).toMatchObject({ ok: true })
+    expect(compileService('order.ts', `${name}('pg')`)).toMatchObject({ ok: true })
   },
 )
 

@@ -107,11 +107,8 @@ export function getModuleExportName(node: Identifier | Literal): string {
 /** Removes `export` from a service's declarations, because a service cannot be imported. */
 export function stripServiceExports(sourceFile: SourceFile): void {
   for (const statement of sourceFile.tree.body) {
-    if (statement.type === 'ExportDefaultDeclaration') {
-      const reason =
-        'a service cannot have a default export. Register handlers with `handle` or `subscribe` instead'
-      sourceFile.reportError(statement.start, 'syntax', reason)
-    } else dropExport(sourceFile, statement)
+    if (statement.type === 'ExportDefaultDeclaration') bindDefaultExport(sourceFile, statement)
+    else dropExport(sourceFile, statement)
   }
 }
 

@@ -47,7 +47,7 @@ export class SourceFile {
   readonly tree: Program
   readonly edits: MagicString
   readonly lines: SourceLineIndex
-  readonly #problems: { offset: number; problem: RunProblem }[] = []
+  readonly #problems: { offset: number; reason: string; problem: RunProblem }[] = []
 
   constructor(file: string, kind: CompiledFileKind, text: string, tree: Program) {
     this.file = file
@@ -65,15 +65,21 @@ export class SourceFile {
     const problem = createCompileProblem(this.file, code, this.lines.at(offset), reason)
     this.#problems.push({
       offset,
+      reason,
       problem: { ...problem, column: this.lines.column(offset) },
     })
   }
 
-  /** Returns the error that occurs first in the file, or null. */
-  firstProblem(): RunProblem | null {
-    let first = this.#problems[0]
-    for (const other of this.#problems) if (first && other.offset < first.offset) first = other
-    return first?.problem ?? null
+  /** Returns the first occurrence of each error as one problem, or null if there is no error. */
+  getProblem(): RunProblem | null {
+    const distinct = this.#problems
+      .toSorted((a, b) => a.offset - b.offset)
+      .filter(
+        (error, index, all) =>
+          index ===
+          all.findIndex(({ offset, reason }) => reason === error.reason || offset === error.offset),
+      )
+    return combineProblems(distinct.map(({ problem }) => problem))
   }
 
   /**
@@ -105,4 +111,20 @@ export function createCompileProblem(
   reason: string,
 ): RunProblem {
   return { code, message: `${file}, line ${line}: ${reason}.`, file, line }
+}
+
+/** Follows the advice for an unavailable package. A list of errors has it only once. */
+export const packageListIntroduction =
+  "A service can import 'orrery', its own modules, and these packages:"
+
+/** Combines compile errors into one problem, which has the location of the first. */
+export function combineProblems(problems: readonly RunProblem[]): RunProblem | null {
+  const all = problems.flatMap((problem) => problem.parts ?? problem)
+  const parts = [...new Map(all.map((part) => [part.message, part])).values()]
+  if (parts.length <= 1) return parts[0] ?? null
+  const texts = parts.map(({ message }) => message.split(` ${packageListIntroduction}`))
+  const packages = texts.find((text) => text.length > 1)?.[1]
+  const lines = texts.map(([advice]) => advice)
+  if (packages !== undefined) lines.push(packageListIntroduction + packages)
+  return { ...parts[0]!, message: lines.join('\n'), parts }
 }

@@ -17,7 +17,7 @@ const noBroker = "Use `publish` and `subscribe` from 'orrery'"
 const noThreads = 'Move the work to a separate service and use `call`'
 const noPage = 'Services do not run in a browser. Use `log` or `metric` for output'
 const noProcess = 'Use `knob` for settings and `self` for information about the instance'
-const noModules = "Use `import { … } from 'orrery'` instead"
+const noModules = 'In a lab file, use `import` and `export default`'
 const noMemory = 'Garbage collection is not deterministic. Use an ordinary `Map` or array'
 const noStreams = 'Pass complete values, or use an async generator to process them one at a time'
 const noEval = 'Define the function directly in your code'
@@ -38,7 +38,6 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ['WebAssembly', 'Implement the code in TypeScript'],
   ['WeakRef FinalizationRegistry gc', noMemory],
   ['process Deno Bun navigator Navigator', noProcess],
-  ['require module exports', noModules],
   ['__dirname __filename localStorage sessionStorage indexedDB Storage caches', noFiles],
   ['Blob File FileReader', noFiles],
   ['window document alert confirm prompt location history', noPage],
@@ -78,7 +77,10 @@ export const unavailableMemberAdvice = createAdviceTable([
     'process.memoryUsage process.cpuUsage',
     'Use `work` to simulate CPU usage, which the run measures',
   ],
-  ['process.stdout process.stderr', 'Use `log`'],
+  [
+    'require.resolve require.cache module.parent',
+    'Use `require` with a literal name, or test `require.main === module`',
+  ],
 ])
 
 /** The supported members of partially supported globals. */
@@ -91,6 +93,7 @@ export const partiallySupportedGlobals = new Map<string, readonly string[]>([
 
 /** Globals that exist only during a run, so a lab's own files cannot use them. */
 export const serviceOnlyGlobalAdvice = createAdviceTable([
+  ['require module exports', noModules],
   ['setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate', noTimes],
   ['queueMicrotask AbortSignal AbortController', noTimes],
   [
@@ -119,7 +122,7 @@ export const unavailableModuleAdvice = createAdviceTable([
   ['ioredis @redis/client memcached', "Use 'redis' with a cache component"],
   ['@aws-sdk/client-s3 @google-cloud/storage minio', "Use 'orrery/storage'"],
   [
-    'https http2 net dgram undici node-fetch got ky',
+    'http2 net dgram undici node-fetch got ky',
     "Use the global `fetch`, 'axios', or `call` from 'orrery'",
   ],
   ['socket.io socket.io-client @hono/node-ws', "Use 'ws' and the global `WebSocket`"],
@@ -132,13 +135,25 @@ export const unavailableModuleAdvice = createAdviceTable([
   ['timers', "Use `sleep` and `every` from 'orrery', or the global `setTimeout`"],
   ['perf_hooks', 'Use the global `performance.now()`'],
   ['jsonwebtoken', "Use 'jose'"],
-  ['url querystring', 'Use the globals `URL` and `URLSearchParams`'],
   ['string_decoder', 'Use the globals `TextEncoder`, `TextDecoder`, and `btoa`'],
-  ['stream stream/promises zlib', noStreams],
-  ['os', noProcess],
-  ['dotenv', 'Use `knob` for settings'],
+  ['stream/web zlib', noStreams],
+  ['body-parser', 'Use `express.json()` or `express.urlencoded()`'],
+  [
+    'express-async-errors express-async-handler',
+    'Remove it, because Express 5 handles rejected promises',
+  ],
+  [
+    'helmet compression',
+    'Remove this middleware, because the simulation has no browser or compression',
+  ],
+  [
+    'morgan pino-http',
+    "Remove this middleware, because the trace records every request, or log in `res.on('finish', …)`",
+  ],
+  ['express-rate-limit', "Use 'rate-limiter-flexible'"],
+  ['joi yup ajv express-validator', "Use 'zod'"],
   ['child_process worker_threads', noThreads],
   ['cluster', 'Increase the `replicas` of the service in lab.ts'],
-  ['util winston pino', 'Use `log`, which prints any value'],
+  ['winston bunyan', "Use 'pino' or `console.log`"],
   ['node:test test vitest jest', 'Write a check in checks.ts'],
 ])

@@ -7,13 +7,13 @@ import { describeCodeChanges } from '../../app/model/lab/code-changes.ts'
 import { listKnobNames, replaceKnobAliases } from '../../app/model/lab/knob-names.ts'
 import {
   getSimulatedServiceFile,
-  isModuleFile,
   isSimulationFile,
   type LabFileMap,
   listVariantNames,
   resolveVariantFiles,
 } from '../../app/model/lab/lab-files.ts'
 import { isPatchFile } from '../../app/model/lab/patch-files.ts'
+import { selectModules } from '../../app/model/lab/relative-imports.ts'
 import type { CompiledModule, CompileResult } from '../../app/model/protocol/compiled-module.ts'
 import { defaultRunLimits } from '../../app/model/protocol/run-limits.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
@@ -24,7 +24,7 @@ import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.
 import type { RunInputs } from '../../app/simulation/runtime/run-inputs.ts'
 import { buildLinkedProgram } from '../compile/build-program.ts'
 import { compilePatch } from '../compile/compile-patch.ts'
-import { createCompileProblem } from '../compile/source-file.ts'
+import { combineProblems, createCompileProblem } from '../compile/source-file.ts'
 import { compileImportedModule, compileLab, compileService } from '../compile.ts'
 import type { SimulationRealm } from './create-sandbox-realm.ts'
 import { matchesEarlierWording } from './match-earlier-wording.ts'
@@ -45,14 +45,12 @@ function compileCached(file: string, text: string, compile: typeof compileServic
   return result
 }
 
-const selectModules = (files: LabFileMap): LabFileMap =>
-  Object.fromEntries(Object.entries(files).filter(([name]) => isModuleFile(name)))
-
 /** Compiles a service together with the modules and libraries that it imports. */
 function compileProgram(
   realm: SimulationRealm,
   file: string,
   files: LabFileMap,
+  modules: LabFileMap,
   isMetered: boolean,
   getProbeLevel: (file: string) => ProbeLevel,
 ): CompileResult {
@@ -60,8 +58,7 @@ function compileProgram(
   const service = compileCached(cacheName, files[file]!, (_, text) =>
     compileService(file, text, isMetered, getProbeLevel(file)),
   )
-  if (!service.ok || service.module.links === undefined) return service
-  const modules = selectModules(files)
+  if (service.ok && service.module.links === undefined) return service
   // The line range of a module depends on the other modules, so all of them are part of the key.
   const key = JSON.stringify([
     files[file],
@@ -71,8 +68,9 @@ function compileProgram(
   ])
   return compileCached(`program:${cacheName}`, key, () => {
     const ranges = assignModuleLines(modules)
-    return buildLinkedProgram(service.module, {
+    return buildLinkedProgram(file, service, {
       files: Object.keys(files),
+      modules: Object.keys(modules),
       compileModule: (name) =>
         compileImportedModule(
           name,
@@ -222,14 +220,30 @@ export function buildRunInputs(
     !(isJudged && file.startsWith('challenge/')) &&
     probeLevel
   const services: Record<string, CompiledModule> = {}
+  const problems: RunProblem[] = []
+  const withCode = Object.entries(definition.spec.services).filter(
+    ([, { component }]) => !component,
+  )
+  const modules = selectModules(
+    files,
+    withCode.map(([name]) => name),
+  )
   for (const file of Object.keys(code)) {
     const name = file.replace(/\.ts$/, '')
     const service = definition.spec.services[name.replace(/@.*/, '')]
-    if (service === undefined) continue
-    const compiled = compileProgram(realm, file, code, service.meter !== undefined, getProbeLevel)
-    if (!compiled.ok) return compiled.problem
-    services[name] = compiled.module
+    if (service === undefined || file in modules) continue
+    const compiled = compileProgram(
+      realm,
+      file,
+      code,
+      modules,
+      service.meter !== undefined,
+      getProbeLevel,
+    )
+    if (compiled.ok) services[name] = compiled.module
+    else problems.push(compiled.problem)
   }
+  if (problems.length > 0) return combineProblems(problems)!
   const limits = { ...defaultRunLimits, ...spec.limits }
   const faults = spec.faults ?? []
   const { makeFunction } = realm
@@ -240,7 +254,7 @@ export function buildRunInputs(
     return realm.api.convertLabErrorToProblem(error, `${lab.id}/lab.ts`)
   }
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
-  const moduleLines = assignModuleLines(selectModules(files))
+  const moduleLines = assignModuleLines(modules)
   const sharesClockOrigin = (lab.simulation ?? Infinity) < processClockOriginVersion
   const hasUnlimitedConnections = (lab.simulation ?? Infinity) < connectionLimitVersion
   const earlierWording =

@@ -62,8 +62,11 @@ export function createSimulationRealm(file: string): SimulationRealm {
  * Wraps a module without changing its line numbers. Services and their modules may use top-level
  * await, whereas lab files and libraries are evaluated synchronously.
  */
-function wrapModule({ file, code, isLabFile }: CompiledModule, names: readonly string[]): string {
-  const asynchronous = isLabFile || /\.(patch|js)$/.test(file) ? '' : 'async '
+function wrapModule(
+  { file, code, isLabFile, isSynchronous }: CompiledModule,
+  names: readonly string[],
+): string {
+  const asynchronous = isLabFile || isSynchronous || /\.(patch|js)$/.test(file) ? '' : 'async '
   // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
   const head = `function ${moduleWrapperFunctionName}(${names.join(', ')}) { "use strict"`
   return `(${head}; return (${asynchronous}() => {${code}\n})() })`

@@ -35,7 +35,7 @@ test('omits fields that have their default value', () => {
   expect(serializeReplay(makeReplay())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
-      "simulation": 7,
+      "simulation": 8,
       "lab": "outbox",
       "variant": "naive",
       "scenario": "crash",

@@ -122,6 +122,14 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the expiry of a Redis stream with a blocked consumer, and Redis errors without a listener',
     ].join('; '),
   ],
+  [
+    8,
+    [
+      'the requests of axios, which now uses its Node.js adapter',
+      'the headers, timeouts, and connection events of Express and node:http',
+      'process.argv, and the placeholders of console.log',
+    ].join('; '),
+  ],
 ])
 
 /**

@@ -74,7 +74,7 @@ test('reports missing and unexpected files', () => {
     'cards.md is missing.',
     'naive/mail.ts does not match any service. The services/ folder contains order.ts and shipping.ts.',
     'notes.txt is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only shared.json, views.ts, note.md, lab.ts, ' +
-      'checks.ts, exercises.ts and cards.md. File names must use lowercase letters, digits, and dashes.',
+      'checks.ts, exercises.ts and cards.md. The name of a service file uses letters, digits, hyphens, and underscores, and ends in .ts.',
   ])
   expect(validateLabFolder({})).toContain(
     'the services/ folder must contain at least one service file.',

@@ -32,27 +32,33 @@ const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.
 const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)
 /** Matches a service file such as `order.ts`, or a version of it such as `order@v2.ts`. */
 const isService = (path: string) =>
-  /^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*(?:@[a-z0-9-]+)?\.ts$/.test(path)
+  /^[a-z][a-z0-9-]*\/[a-zA-Z][\w-]*(?:\.(?!(?:d|test|spec)\.)[\w-]+)*(?:@[a-z0-9-]+)?\.ts$/.test(
+    path,
+  )
 
 /** The number of folders that a module's path can contain. */
 export const maxModuleDepth = 4
 /** Explains {@link isModuleFile} in error messages. */
 export const moduleNameRule =
   `A module is a .ts file in up to ${maxModuleDepth} levels of subfolders, such as lib/retry.ts. ` +
-  'Each name must start with a letter and use only lowercase letters, digits, and hyphens. ' +
+  'Each name must start with a letter and use only letters, digits, hyphens, underscores, and, in a file name, periods. ' +
   'The name services and Windows device names such as aux are reserved.'
 /** Windows reserves the excluded names for devices. */
-const modulePathPart = String.raw`(?!(?:con|prn|aux|nul|com\d|lpt\d)[./])[a-z][a-z0-9-]{0,62}`
+const modulePathPart = String.raw`(?!(?:con|prn|aux|nul|com\d|lpt\d)[./]|node_modules/)[a-z][\w-]{0,62}`
+/** A file can have a suffix such as `.routes`, unless it marks a test, a declaration, or a copy. */
+const fileSuffixes = String.raw`(?:\.(?!(?:d|test|spec|[cm]?[jt]s)\b)[\w-]{1,30}){0,3}`
 /** `services/order.ts` is a service's path in a lab, so it must not pass for a module. */
 const moduleFilePattern = new RegExp(
-  String.raw`^(?!services/)(?:${modulePathPart}/){1,${maxModuleDepth}}${modulePathPart}\.ts$`,
+  String.raw`^(?!services/)(?:${modulePathPart}/){1,${maxModuleDepth}}${modulePathPart}${fileSuffixes}\.ts$`,
+  'i',
 )
 
 /**
  * Matches a module, given its path within `services/` or a variant's folder. A module is a file in
  * a subfolder, such as `lib/retry.ts`, that services can import.
  */
-export const isModuleFile = (name: string): boolean => moduleFilePattern.test(name)
+export const isModuleFile = (name: string): boolean =>
+  name.endsWith('.ts') && moduleFilePattern.test(name)
 /**
  * Matches test equipment, such as simulated users, sample data, and probes. The editor folds these
  * modules away, and the stepper steps over them.
@@ -250,7 +256,7 @@ export function validateLabFolder(files: LabFileMap, isCustom = false): readonly
     ) {
       problems.push(
         `${path} is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only ` +
-          `${formatList([sharedManifestFile, 'views.ts', ...requiredLabFiles])}. File names must use lowercase letters, digits, and dashes.`,
+          `${formatList([sharedManifestFile, 'views.ts', ...requiredLabFiles])}. The name of a service file uses letters, digits, hyphens, and underscores, and ends in .ts.`,
       )
     }
   }

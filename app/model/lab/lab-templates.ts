@@ -12,6 +12,13 @@ export default lab({
   services: {
     api: { crashOnUnhandledError: true },
   },
+  // Every service finds these variables in process.env. The host of REDIS_URL names a cache.
+  env: {
+    PORT: '3000',
+    DATABASE_URL: 'postgres://localhost',
+    REDIS_URL: 'redis://cache',
+    AMQP_URL: 'amqp://broker',
+  },
   scenarios: {
     steady: scenario({
       title: 'Steady load',

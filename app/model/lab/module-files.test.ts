@@ -24,14 +24,31 @@ const files = {
   'naive/lib/time/clock.ts': 'clock',
 }
 
-test.each(['lib/retry.ts', 'a/b/c/d/e-2.ts', 'config/console.ts'])('%s is a module', (name) => {
+test.each([
+  'lib/retry.ts',
+  'a/b/c/d/e-2.ts',
+  'config/console.ts',
+  'routes/orderRoutes.ts',
+  'Models/order_item.model.ts',
+])('%s is a module', (name) => {
   expect(isModuleFile(name)).toBe(true)
 })
 
 test.each([
   ...['order.ts', '../a.ts', 'lib/../a.ts', '/lib/a.ts', 'lib//a.ts', 'lib\\a.ts', 'lib/a.ts\n'],
   'services/order.ts',
-  ...['lib/A.ts', 'lib/a@v2.ts', 'lib/a,b.ts', 'aux/a.ts', 'lib/con.ts', 'a/b/c/d/e/f.ts'],
+  ...[
+    'lib/a.TS',
+    'lib/a.test.ts',
+    'lib./a.ts',
+    'lib/AUX.ts',
+    'node_modules/a/b.ts',
+    'lib/a@v2.ts',
+    'lib/a,b.ts',
+    'aux/a.ts',
+    'lib/con.ts',
+    'a/b/c/d/e/f.ts',
+  ],
 ])('%j is not a module', (name) => {
   expect(isModuleFile(name)).toBe(false)
 })
@@ -54,14 +71,14 @@ test('a variant overrides and adds modules', () => {
 })
 
 test('explains misplaced and misnamed modules', () => {
-  expect(validateLabFolder({ ...files, 'lib/jitter.ts': '', 'services/lib/Retry.ts': '' })).toEqual(
-    [
-      expect.stringMatching(
-        /contains order\.ts\. If it is a module, move it to services\/lib\/jitter\.ts/,
-      ),
-      expect.stringMatching(/^services\/lib\/Retry\.ts is not a valid module\./),
-    ],
-  )
+  expect(
+    validateLabFolder({ ...files, 'lib/jitter.ts': '', 'services/lib/my retry.ts': '' }),
+  ).toEqual([
+    expect.stringMatching(
+      /contains order\.ts\. If it is a module, move it to services\/lib\/jitter\.ts/,
+    ),
+    expect.stringMatching(/^services\/lib\/my retry\.ts is not a valid module\./),
+  ])
   expect(validateLabFolder({ ...definition, 'services/lib/retry.ts': '' })).toEqual([
     'the services/ folder must contain at least one service file.',
   ])

@@ -1,5 +1,6 @@
 /** Finds and updates the places where a lab's files refer to a service, scenario, or module. */
 import type { LabFileMap } from './lab-files.ts'
+import { listImportTargets } from './relative-imports.ts'
 import {
   getStringContent,
   replaceRanges,
@@ -46,12 +47,7 @@ export function renameServiceReferences(
 
 /** Resolves a relative import to a path within `services/` or a variant's folder. */
 function resolveImport(importer: string, specifier: string): string {
-  const parts = importer.split('/').slice(1, -1)
-  for (const part of specifier.split('/')) {
-    if (part === '..') parts.pop()
-    else if (part !== '.') parts.push(part)
-  }
-  return `${parts.join('/').replace(/\.ts$/, '')}.ts`
+  return listImportTargets(importer.slice(importer.indexOf('/') + 1), specifier)[0]!
 }
 
 function formatImport(importer: string, module: string): string {

@@ -29,13 +29,20 @@ export interface CompiledModule {
   readonly probes?: FileProbes
   /** Set for a file that defines the lab. A service can have the same name, such as `views.ts`. */
   readonly isLabFile?: boolean
+  /** Set for a module without a top-level `await`, which `require` can therefore load. */
+  readonly isSynchronous?: boolean
+  /** Set for a module that exports with `module.exports` or `exports`. */
+  readonly isCommonJs?: boolean
 }
 /** An exported name, which can be `default` or `*`, and its local alias. */
 export interface ImportedBinding {
   readonly name: string
   readonly as: string
 }
-/** One import statement. */
+/** The source of `require`, `module`, and `exports`, which the linker creates for each file. */
+export const commonJsSpecifier = 'orrery:commonjs'
+
+/** One import statement or call of `require`. */
 export interface ModuleLink {
   /** The import specifier. In a program, the module's path replaces a relative specifier. */
   readonly from: string
@@ -44,9 +51,11 @@ export interface ModuleLink {
   readonly line: number
   /** The same line as the trace stores it. */
   readonly encodedLine: number
+  /** The argument of `require`. Such a link is loaded only when the call runs. */
+  readonly required?: string
 }
 export interface LinkedProgram {
-  /** The learner's modules, in the order of evaluation. */
+  /** The learner's modules. */
   readonly modules: readonly CompiledModule[]
   readonly libraries: readonly CompiledLibrary[]
 }
@@ -72,10 +81,10 @@ export function getLearnerCode({
   return [code, ...program.modules.map((module) => module.code)].join('\n')
 }
 
-/** A compiled module, or the problem that prevented compilation. */
+/** A compiled module, or its problem and the links in which to search for further problems. */
 export type CompileResult =
   | { ok: true; module: CompiledModule }
-  | { ok: false; problem: RunProblem }
+  | { ok: false; problem: RunProblem; links?: readonly ModuleLink[] }
 
 /**
  * SDK functions that have a line-tracking `$` variant, which takes the source line as its first

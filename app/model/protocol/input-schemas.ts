@@ -27,7 +27,10 @@ export const serviceFileNameSchema = z.string().regex(serviceFilePattern)
 export const codeFileNameSchema = z
   .string()
   .refine(
-    (name) => serviceFilePattern.test(name) || isModuleFile(name),
+    (name) =>
+      serviceFilePattern.test(name) ||
+      isModuleFile(name) ||
+      (!name.includes('/') && isModuleFile(`lib/${name}`)),
     'must be a service file such as order.ts or a module such as lib/retry.ts',
   )
 /** The text of an edited source file or a note. */

@@ -32,7 +32,7 @@ export interface LabFiles {
   /** Present if the command line read the lab from a path. It affects only messages. */
   readonly folder?: {
     readonly path: string
-    /** Maps a key of `files` to the shared file that supplies it, such as `services/a,b.ts`. */
+    /** Maps a key of `files` to its file, if that is a shared file or a JavaScript file. */
     readonly sharedFiles: Readonly<Record<string, string>>
   }
 }
@@ -109,6 +109,8 @@ export interface RunProblem {
   readonly column?: number
   readonly service?: string
   readonly handler?: string
+  /** The compile errors, if there are several. `message` then has one line for each. */
+  readonly parts?: readonly RunProblem[]
   /** The script of a failed migration and the one-based position of its error, to find its line. */
   readonly migration?: { readonly sql: string; readonly position?: number }
   /** An action that the app can offer to solve the problem. */

@@ -86,10 +86,21 @@ type ProcessListenerMethod = <Name extends keyof ProcessEvents | (string & {})>(
   listener: (...args: Name extends keyof ProcessEvents ? ProcessEvents[Name] : [string]) => unknown,
 ) => typeof process
 
+/** Loads a package or a module, whose name must be a literal. Unlike `import`, it has no types. */
+declare const require: { (name: string): any; readonly main: unknown }
+declare const module: { exports: any }
+declare const exports: any
+
 /** The process of this instance. Its state is lost when the instance crashes. */
 declare const process: {
-  /** The environment variables of this instance. Those of your computer are not included. */
+  /** The variables in the `env` of the service in lab.ts. Those of your computer are not included. */
   readonly env: Record<string, string | undefined>
+  /** The `args` of the service in lab.ts start at index 2. */
+  readonly argv: string[]
+  readonly pid: number
+  /** Each write becomes one entry of the log. */
+  readonly stdout: { write(text: string): boolean }
+  readonly stderr: { write(text: string): boolean }
   /** Calls `task` after the current code finishes, at the same virtual time. */
   nextTick<Args extends unknown[]>(task: (...args: Args) => unknown, ...args: Args): void
   readonly hrtime: {
@@ -107,7 +118,7 @@ declare const process: {
   removeListener: ProcessListenerMethod
   removeAllListeners(name?: string): typeof process
   listenerCount(name: string): number
-  /** Ends this instance immediately. Outside a planned stop, this counts as a crash. */
+  /** Ends this instance immediately. Outside a planned stop, its `restartAfterMs` applies. */
   exit(code?: number): never
   exitCode: number | undefined
 }
@@ -331,21 +342,34 @@ declare module 'node:http' {
   type OutgoingHttpHeaders = Record<string, OutgoingHttpHeader | undefined>
   type RequestListener = (request: IncomingMessage, response: ServerResponse) => unknown
 
+  interface Socket extends EventEmitter {
+    readonly remoteAddress?: string
+    readonly remotePort?: number
+    readonly destroyed: boolean
+    setTimeout(ms: number, onTimeout?: () => unknown): this
+    destroy(error?: Error): this
+  }
   /** Emits `data` with the whole body, and then `end`. */
   class IncomingMessage extends EventEmitter {
     method?: string
     url?: string
     headers: IncomingHttpHeaders
     readonly httpVersion: string
-    readonly socket: { readonly remoteAddress?: string }
+    statusCode?: number
+    statusMessage?: string
+    readonly rawHeaders: string[]
+    readonly socket: Socket
+    readonly aborted: boolean
+    readonly complete: boolean
+    setTimeout(ms: number, onTimeout?: () => unknown): this
+    destroy(error?: Error): this
+    resume(): this
+    pipe<Target>(target: Target): Target
     readonly destroyed: boolean
     setEncoding(encoding: BufferEncoding): this
     [Symbol.asyncIterator](): AsyncIterableIterator<any>
   }
-  /** Emits `finish` when it has been sent, and `close` after that or when the client has gone. */
-  class ServerResponse extends EventEmitter {
-    statusCode: number
-    statusMessage: string
+  class OutgoingMessage extends EventEmitter {
     readonly headersSent: boolean
     readonly writableEnded: boolean
     readonly writableFinished: boolean
@@ -357,14 +381,50 @@ declare module 'node:http' {
     getHeaders(): OutgoingHttpHeaders
     hasHeader(name: string): boolean
     removeHeader(name: string): void
-    writeHead(status: number, headers?: OutgoingHttpHeaders): this
-    /** The client receives nothing before `end`. */
+    setTimeout(ms: number, onTimeout?: () => unknown): this
+    destroy(error?: Error): this
+    /** The other side receives nothing before `end`. */
     write(chunk: string | Uint8Array): boolean
     end(chunk?: string | Uint8Array): this
   }
+  /** Emits `finish` when it has been sent, and `close` after that or when the client has gone. */
+  class ServerResponse extends OutgoingMessage {
+    statusCode: number
+    statusMessage: string
+    writeHead(status: number, headers?: OutgoingHttpHeaders): this
+    writeHead(status: number, message: string, headers?: OutgoingHttpHeaders): this
+  }
+  /** Emits `response`, `timeout`, and `error`. */
+  class ClientRequest extends OutgoingMessage {}
+  class Agent {
+    constructor(options?: { keepAlive?: boolean; maxSockets?: number; timeout?: number })
+    destroy(): void
+  }
+  interface RequestOptions {
+    host?: string
+    hostname?: string
+    port?: number | string
+    method?: string
+    path?: string
+    headers?: OutgoingHttpHeaders
+    auth?: string
+    agent?: Agent | false
+    timeout?: number
+    signal?: AbortSignal
+  }
+  type ResponseListener = (response: IncomingMessage) => unknown
+  function request(
+    target: string | URL | RequestOptions,
+    listener?: ResponseListener,
+  ): ClientRequest
+  function request(
+    url: string | URL,
+    options: RequestOptions,
+    listener?: ResponseListener,
+  ): ClientRequest
+  const get: typeof request
   interface Server extends ServerType {
-    /** Other services reach the server on any port. */
-    listen(port?: number, onListen?: () => unknown): this
+    listen(port?: number | string, onListen?: () => unknown): this
     listen(port: number, hostname: string, onListen?: () => unknown): this
   }
   function createServer(listener?: RequestListener): Server
@@ -375,11 +435,56 @@ declare module 'http' {
   export * from 'node:http'
 }
 
+declare module 'node:https' {
+  export { Agent, get, request } from 'node:http'
+}
+declare module 'node:os' {
+  /** Returns the name of the instance. */
+  function hostname(): string
+  const EOL: string
+}
+declare module 'node:querystring' {
+  function parse(query: string): Record<string, string | string[] | undefined>
+  function stringify(values: object): string
+}
+declare module 'node:url' {
+  const URL: typeof globalThis.URL
+  const URLSearchParams: typeof globalThis.URLSearchParams
+  function parse(url: string, parsesQuery?: boolean): Record<string, any>
+  function format(url: object): string
+}
+declare module 'node:util' {
+  function promisify(task: (...args: any[]) => unknown): (...args: any[]) => Promise<any>
+  /** Objects are formatted as in the log. */
+  function format(...values: unknown[]): string
+  function inspect(value: unknown): string
+}
+declare module 'https' {
+  export * from 'node:https'
+}
+declare module 'os' {
+  export * from 'node:os'
+}
+declare module 'querystring' {
+  export * from 'node:querystring'
+}
+declare module 'url' {
+  export * from 'node:url'
+}
+declare module 'util' {
+  export * from 'node:util'
+}
+// The package `readable-stream` implements these modules, and has no types.
+declare module 'node:stream'
+declare module 'node:stream/promises'
+declare module 'stream'
+declare module 'stream/promises'
+
 /** Orrery replaces Hono's adapter for Node.js with a server on the simulated network. */
 declare module '@hono/node-server' {
   interface ServeOptions {
     fetch: (request: Request) => Response | Promise<Response>
-    /** Has no effect, because other services reach the server on any port. */
+    /** Defaults to 3000. A request to another port causes a warning. */
     port?: number
     hostname?: string
   }

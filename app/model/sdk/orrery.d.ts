@@ -624,6 +624,10 @@ export interface ServiceSpec {
    * Node.js. By default, the instance keeps running. The run reports the error in both cases.
    */
   crashOnUnhandledError?: boolean
+  /** The variables of `process.env`, such as `{ PORT: '3000' }`. Each value becomes a string. */
+  env?: Readonly<Record<string, string | number | boolean>>
+  /** The command-line arguments, which the service reads with `process.argv.slice(2)`. */
+  args?: readonly string[]
   /**
    * The time that the platform needs to start an instance during a run, in milliseconds. It
    * represents provisioning a machine, loading an image, and starting a process. Defaults to 0. If
@@ -893,6 +897,8 @@ export interface LabSpec {
    * `['lib/outbox.ts']`. This option does not affect the simulation.
    */
   stepOver?: readonly string[]
+  /** The environment variables of every service. A service's own `env` takes precedence. */
+  env?: ServiceSpec['env']
 }
 /** A kind of fault that `orrery verify` injects, or `knob` for a changed parameter. */
 export type UntoleratedFaultKind = 'crash' | 'pause' | 'partition' | 'duplicate' | 'delay' | 'knob'

@@ -35,10 +35,14 @@ export interface HttpRequestMessage extends HttpMessage {
   readonly method: string
   /** The path and the query string. */
   readonly path: string
+  /** Set by `http.request`, whose Host header can differ from its URL. */
+  readonly port?: number
 }
 
 export interface HttpResponseMessage extends HttpMessage {
   readonly status: number
+  /** Present only if it is not the standard reason phrase. */
+  readonly statusText?: string
 }
 
 function isHttpMessage(value: unknown): value is HttpMessage {
@@ -64,6 +68,10 @@ export function findHttpResponse(payload: unknown): HttpResponseMessage | null {
 }
 
 const reasonPhrases: ReadonlyMap<number, string> = new Map([
+  [100, 'Continue'],
+  [101, 'Switching Protocols'],
+  [102, 'Processing'],
+  [103, 'Early Hints'],
   [200, 'OK'],
   [201, 'Created'],
   [202, 'Accepted'],
@@ -72,11 +80,14 @@ const reasonPhrases: ReadonlyMap<number, string> = new Map([
   [205, 'Reset Content'],
   [206, 'Partial Content'],
   [207, 'Multi-Status'],
+  [208, 'Already Reported'],
+  [226, 'IM Used'],
   [300, 'Multiple Choices'],
   [301, 'Moved Permanently'],
   [302, 'Found'],
   [303, 'See Other'],
   [304, 'Not Modified'],
+  [305, 'Use Proxy'],
   [307, 'Temporary Redirect'],
   [308, 'Permanent Redirect'],
   [400, 'Bad Request'],
@@ -86,6 +97,7 @@ const reasonPhrases: ReadonlyMap<number, string> = new Map([
   [404, 'Not Found'],
   [405, 'Method Not Allowed'],
   [406, 'Not Acceptable'],
+  [407, 'Proxy Authentication Required'],
   [408, 'Request Timeout'],
   [409, 'Conflict'],
   [410, 'Gone'],
@@ -95,11 +107,14 @@ const reasonPhrases: ReadonlyMap<number, string> = new Map([
   [414, 'URI Too Long'],
   [415, 'Unsupported Media Type'],
   [416, 'Range Not Satisfiable'],
+  [417, 'Expectation Failed'],
+  [418, "I'm a Teapot"],
   [421, 'Misdirected Request'],
   [422, 'Unprocessable Entity'],
   [423, 'Locked'],
   [424, 'Failed Dependency'],
   [425, 'Too Early'],
+  [426, 'Upgrade Required'],
   [428, 'Precondition Required'],
   [429, 'Too Many Requests'],
   [431, 'Request Header Fields Too Large'],
@@ -109,8 +124,13 @@ const reasonPhrases: ReadonlyMap<number, string> = new Map([
   [502, 'Bad Gateway'],
   [503, 'Service Unavailable'],
   [504, 'Gateway Timeout'],
+  [505, 'HTTP Version Not Supported'],
+  [506, 'Variant Also Negotiates'],
   [507, 'Insufficient Storage'],
   [508, 'Loop Detected'],
+  [509, 'Bandwidth Limit Exceeded'],
+  [510, 'Not Extended'],
+  [511, 'Network Authentication Required'],
 ])
 
 /** Returns the standard reason phrase of a status, or an empty string if it has none. */

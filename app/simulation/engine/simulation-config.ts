@@ -22,6 +22,8 @@ export interface SimulatedServiceConfig {
   readonly hasOwnDisks?: boolean
   readonly restartAfterUs: number
   readonly crashOnUnhandledError?: boolean
+  readonly env?: Readonly<Record<string, string>> | undefined
+  readonly args?: readonly string[] | undefined
   readonly startUs: number
   readonly cores?: number
   readonly getCpuCostMs?: HandlerCpuCost | null

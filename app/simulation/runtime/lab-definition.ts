@@ -24,6 +24,7 @@ import { findTaskProblem } from '../exercise/validate-task.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
 import { findDatabaseOptionProblem } from './database-options.ts'
+import { findProcessOptionProblem } from './process-options.ts'
 import { resolveScenarioFaults } from './scenario-lists.ts'
 import { findLoadScaleProblem } from './validate-load-scale.ts'
 import { findMeteringProblem } from './validate-metering.ts'
@@ -73,6 +74,7 @@ const allowedKeys = {
     'untoleratedFaults',
     'broker',
     'stepOver',
+    'env',
   ],
   scenario: [
     'title',
@@ -97,6 +99,8 @@ const allowedKeys = {
     'cpuMs',
     'meter',
     'component',
+    'env',
+    'args',
   ],
   topic: ['partitions', 'retentionMs'],
 }
@@ -166,12 +170,15 @@ export function createLabDefinition(
       throw new LabError(file, `The crashOnUnhandledError of service '${name}' ${problem}.`)
     }
     validateRoutes(file, name, service.routes ?? [])
-    const costProblem = findCpuCostProblem(name, service)
-    if (costProblem !== null) throw new LabError(file, costProblem)
+    const problem =
+      findCpuCostProblem(name, service) ?? findProcessOptionProblem(`service '${name}'`, service)
+    if (problem !== null) throw new LabError(file, problem)
   }
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)
   }
+  const envProblem = findProcessOptionProblem('the lab', spec)
+  if (envProblem !== null) throw new LabError(file, envProblem)
   validateStepOver(file, spec.stepOver ?? [])
   const databaseProblem = findDatabaseOptionProblem(spec)
   if (databaseProblem !== null) throw new LabError(file, databaseProblem)

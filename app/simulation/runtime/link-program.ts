@@ -4,11 +4,12 @@
  */
 
 import type { BuiltinModuleName } from '../../model/protocol/builtin-modules.ts'
-import type {
-  CompiledModule,
-  ImportedBinding,
-  ModuleFunctionFactory,
-  ModuleLink,
+import {
+  type CompiledModule,
+  commonJsSpecifier,
+  type ImportedBinding,
+  type ModuleFunctionFactory,
+  type ModuleLink,
 } from '../../model/protocol/compiled-module.ts'
 import { asyncContext } from '../engine/async-context.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
@@ -22,10 +23,14 @@ interface LoadedUnit {
   readonly file: string
   readonly loaded: LoadedServiceModule
   readonly links: readonly ModuleLink[]
+  readonly isSynchronous: boolean
+  readonly isCommonJs: boolean
 }
 interface LoadedProgram {
-  /** The learner's files in the order of evaluation, which ends with the service. */
-  readonly files: readonly LoadedUnit[]
+  /** The learner's files by path. */
+  readonly files: ReadonlyMap<string, LoadedUnit>
+  /** The files that `import` statements reach, in the order of evaluation. The service is last. */
+  readonly imported: readonly LoadedUnit[]
   readonly libraries: ReadonlyMap<string, LoadedUnit>
 }
 /** An evaluated library has one function for each entry point, which returns its exports. */
@@ -46,15 +51,35 @@ function loadProgram(service: CompiledModule, makeFunction: ModuleFunctionFactor
     file: module.file,
     loaded: loadServiceModule(module, makeFunction),
     links: JSON.parse(JSON.stringify(module.links)),
+    isSynchronous: module.isSynchronous === true,
+    isCommonJs: module.isCommonJs === true,
   })
   const libraries = new Map<string, LoadedUnit>()
   for (const { specifiers, module } of service.program!.libraries) {
     const unit = load(module)
     for (const specifier of specifiers) libraries.set(specifier, unit)
   }
-  program = { files: [...service.program!.modules, service].map(load), libraries }
+  const files = new Map([...service.program!.modules, service].map((it) => [it.file, load(it)]))
+  program = { files, imported: listImportedFiles(files, service.file), libraries }
   loadedPrograms.set(service, program)
   return program
+}
+
+function listImportedFiles(
+  files: LoadedProgram['files'],
+  file: string,
+  seen = new Set<string>(),
+): LoadedUnit[] {
+  const unit = files.get(file)
+  if (unit === undefined || seen.has(file)) return []
+  seen.add(file)
+  const imports = unit.links.filter(({ required }) => required === undefined)
+  return [...imports.flatMap(({ from }) => listImportedFiles(files, from, seen)), unit]
+}
+
+function createNotFoundError(specifier: string): Error {
+  const message = `Cannot find module '${specifier}'. It is not available in the simulation`
+  return Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND' })
 }
 
 /**
@@ -69,33 +94,75 @@ export async function runLinkedProgram(
   getSdkBinding: (name: string) => unknown,
   { loadsLibrariesFirst = false } = {},
 ): Promise<void> {
-  const { files, libraries } = loadProgram(service, makeFunction)
+  const { files, imported, libraries } = loadProgram(service, makeFunction)
   const overrides = createLinkedBindings(sim, getSdkBinding, instance.meter?.references)
   const getBinding = (name: string): unknown => overrides[name] ?? getSdkBinding(name)
   const exportsBySpecifier = new Map<string, ModuleExports>()
   const entryPoints = new Map<LoadedUnit, LibraryEntryPoints>()
+  /** The `module` of each file that has started. A circular `require` gets its partial exports. */
+  const fileModules = new Map<string, { exports: ModuleExports }>()
+  const main = { exports: {} }
 
   const requireLink = ({ from, line, encodedLine }: ModuleLink): ModuleExports => {
     if (line > 0) asyncContext.line = encodedLine
     return require(from)
   }
-  const evaluate = ({ file, loaded, links }: LoadedUnit): unknown => {
+  const createCommonJsScope = ({ file, links }: LoadedUnit): ModuleExports => {
+    const module = fileModules.get(file)!
+    instance.meter?.references.roots.set(file, module)
+    const requireByName = (name: string): unknown => {
+      const link = links.find(({ required }) => required === name)
+      if (link === undefined) throw createNotFoundError(name)
+      const exports = requireLink(link)
+      // The bundle is the ES module of axios, whose CommonJS build exports the client itself.
+      return link.from === 'axios' ? exports.default : exports
+    }
+    return { module, exports: module.exports, require: Object.assign(requireByName, { main }) }
+  }
+  const evaluate = (unit: LoadedUnit): unknown => {
+    const { file, loaded, links } = unit
     const values = loaded.sdkNames.map(getBinding)
     for (const link of links) {
-      const exports = requireLink(link)
-      for (const binding of link.bindings) values.push(readExport(exports, binding, link, file))
+      if (link.required !== undefined) continue
+      const exports =
+        link.from === commonJsSpecifier ? createCommonJsScope(unit) : requireLink(link)
+      const isCommonJs = (files.get(link.from)?.isCommonJs ?? true) && !exports?.__esModule
+      for (const binding of link.bindings)
+        values.push(readExport(exports, isCommonJs, binding, link, file))
     }
     return loaded.run(...values)
+  }
+  const startFile = (unit: LoadedUnit): unknown => {
+    const module = unit === imported.at(-1) ? main : { exports: {} }
+    fileModules.set(unit.file, module)
+    try {
+      return evaluate(unit)
+    } catch (error) {
+      fileModules.delete(unit.file)
+      throw error
+    }
+  }
+  /** The exports are wrapped in an array, because a module can export a function named `then`. */
+  const finishFile = ({ file, isCommonJs }: LoadedUnit, result: unknown): void => {
+    if (!isCommonJs && Array.isArray(result))
+      fileModules.get(file)!.exports = Object.freeze(result[0])
+  }
+  const requireFile = (unit: LoadedUnit): ModuleExports => {
+    if (!fileModules.has(unit.file)) {
+      if (!unit.isSynchronous) {
+        const message = `require() cannot load ${unit.file}, because it has a top-level await. Use an import statement`
+        throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' })
+      }
+      finishFile(unit, startFile(unit))
+    }
+    return fileModules.get(unit.file)!.exports
   }
   const instantiate = (specifier: string): ModuleExports => {
     if (Object.hasOwn(builtinModuleFactories, specifier)) {
       return builtinModuleFactories[specifier as BuiltinModuleName](context) as ModuleExports
     }
     const library = libraries.get(specifier)
-    if (library === undefined) {
-      const message = `Cannot find module '${specifier}'. It is not available in the simulation`
-      throw Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND' })
-    }
+    if (library === undefined) throw createNotFoundError(specifier)
     if (!entryPoints.has(library)) {
       const define = evaluate(library) as (load: typeof require) => LibraryEntryPoints
       entryPoints.set(library, define(require))
@@ -103,6 +170,7 @@ export async function runLinkedProgram(
     return entryPoints.get(library)![specifier]!()
   }
   const require = (specifier: string): ModuleExports => {
+    if (files.has(specifier)) return requireFile(files.get(specifier)!)
     if (!exportsBySpecifier.has(specifier))
       exportsBySpecifier.set(specifier, instantiate(specifier))
     return exportsBySpecifier.get(specifier)!
@@ -110,25 +178,25 @@ export async function runLinkedProgram(
   const context: BuiltinModuleContext = { sim, instance, getBinding, loadModule: require }
 
   if (loadsLibrariesFirst) {
-    for (const link of files.flatMap(({ links }) => links))
-      if (!isLearnerFile(link.from)) requireLink(link)
+    for (const link of [...files.values()].flatMap(({ links }) => links))
+      if (!isLearnerFile(link.from) && link.from !== commonJsSpecifier) requireLink(link)
   }
-  for (const unit of files) {
-    // The exports are wrapped in an array, because a module can export a function named `then`.
-    const result = (await evaluate(unit)) as [ModuleExports] | undefined
+  for (const unit of imported) {
+    if (fileModules.has(unit.file)) continue
+    const result = await startFile(unit)
     if (!instance.alive) return
-    exportsBySpecifier.set(unit.file, Object.freeze(result?.[0] ?? {}))
+    finishFile(unit, result)
   }
 }
 
 function readExport(
   exports: ModuleExports,
+  isCommonJs: boolean,
   { name }: ImportedBinding,
   { from, line }: ModuleLink,
   file: string,
 ): unknown {
   // The default export of a CommonJS module is the whole module.
-  const isCommonJs = !isLearnerFile(from) && !exports.__esModule
   if (name === '*') return isCommonJs ? { ...exports, default: exports } : exports
   if (name === 'default' && isCommonJs) return exports
   if (isLearnerFile(from) ? Object.hasOwn(exports, name) : name in exports) return exports[name]

@@ -1,4 +1,4 @@
-const frame = /\b((?:[\w-]+\/)*[\w-]+(?:@[\w-]+)?\.ts):(\d+)/
+const frame = /\b((?:[\w.-]+\/)*[\w.-]+(?:@[\w-]+)?\.ts):(\d+)/
 
 /**
  * Returns the source location from the error's own fields, or from its first stack frame in a lab

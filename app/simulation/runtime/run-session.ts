@@ -61,6 +61,7 @@ import { resolveLinks } from './link-config.ts'
 import { runLinkedProgram } from './link-program.ts'
 import { loadServiceModule } from './load-module.ts'
 import { findErrorSourceLocation } from './locate-error.ts'
+import { resolveProcessOptions } from './process-options.ts'
 import { rewordOutcome } from './reword-outcome.ts'
 import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
@@ -193,6 +194,7 @@ export class RunSession {
         hasOwnDisks: hasPerInstanceDatabase(spec, this.knobs),
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),
         crashOnUnhandledError: spec.crashOnUnhandledError ?? false,
+        ...resolveProcessOptions(definition.spec, spec),
         startUs: msToUs(typeof startMs === 'function' ? startMs(this.knobs) : startMs),
         cores: resolveServiceCores(name, spec, this.knobs),
         getCpuCostMs: createHandlerCpuCost(name, spec, this.knobs),

@@ -49,6 +49,8 @@ export interface InstanceThreadSpec {
   readonly deployed: readonly DeployedServiceInfo[]
   readonly declared: number
   readonly crashOnUnhandledError: boolean
+  readonly env?: Readonly<Record<string, string>> | undefined
+  readonly args?: readonly string[] | undefined
   readonly earlierWording: boolean
 }
 
@@ -195,6 +197,8 @@ export class ThreadCoordinator extends RealTimeSimulation {
       ),
       declared: service.declared,
       crashOnUnhandledError: service.crashOnUnhandledError === true,
+      env: service.env,
+      args: service.args,
       earlierWording: usesEarlierWording(),
     }
     proxy.post = this.#threads.start(instanceSpec, proxy)

@@ -107,7 +107,10 @@ export function locateProblems(
   files: readonly string[],
 ): LocatedProblem[] {
   const located = new Map<string, LocatedProblem>()
-  for (const problem of problems) {
+  const separate = problems.flatMap<RunProblem | RunWarning>(
+    (problem) => ('parts' in problem && problem.parts) || problem,
+  )
+  for (const problem of separate) {
     const { file, line, message } = problem
     const name = file === undefined || files.includes(file) ? file : stripLabFolder(file)
     if (name === undefined || line === undefined || !files.includes(name)) continue

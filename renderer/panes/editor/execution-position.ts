@@ -6,6 +6,7 @@ import { toDesignFile } from '../../../app/design/challenge/design-workspace.ts'
 import { findCausalChain } from '../../../app/model/trace/causal-chain.ts'
 import { EventKind } from '../../../app/model/trace/format.ts'
 import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
+import { isCleanExit } from '../../../app/model/trace/process-exit.ts'
 import {
   describeEventDetail,
   formatEventKind,
@@ -48,9 +49,10 @@ function findExecutionPosition(
   const position = indexes.lines.findInFile(file, row)
   if (!position || position.line === 0) return null
   const causes = findCausalChain(trace, position.row)
+  const isModule = trace.lane(0).modules?.some((module) => module.file === file)
   const ran = causes
     .filter((cause) => trace.instance(cause) === position.lane)
-    .filter((cause) => trace.module(cause) === (file.includes('/') ? file : undefined))
+    .filter((cause) => trace.module(cause) === (isModule ? file : undefined))
     .map((cause) => trace.line(cause))
   const hasCrashed = trace.kind(position.row) === EventKind.crash
   return {
@@ -62,7 +64,9 @@ function findExecutionPosition(
       ? `${formatEventKind(trace, row)}  ${describeEventDetail(trace, row, maxTextLength)}`.trim()
       : '',
     service: services.indexOf(position.service),
-    failed: hasCrashed || (position.now && failureKinds.has(trace.kind(row))),
+    failed:
+      !isCleanExit(trace, position.row) &&
+      (hasCrashed || (position.now && failureKinds.has(trace.kind(row)))),
   }
 }
 

@@ -6,6 +6,7 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { EventKind, terminatesInstance } from '../../../app/model/trace/format.ts'
 import { readHttpResponse } from '../../../app/model/trace/http-rows.ts'
 import { getMessageEndpoints } from '../../../app/model/trace/message-endpoints.ts'
+import { getKindLabel } from '../../../app/model/trace/process-exit.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { describeEventDetail } from '../../../app/model/trace/text/describe-event.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -91,7 +92,7 @@ export function findNextEntryStep(
 
 function describeFault({ steps }: SteppedRun, { row, step, lane }: RouteStop) {
   const { trace } = steps
-  const title = t('trace.fault', { kind: trace.kindName(row), name: nameMachine(trace, lane) })
+  const title = t('trace.fault', { kind: getKindLabel(trace, row), name: nameMachine(trace, lane) })
   const { file, line } = steps.site(step)
   if (terminatesInstance(trace.kind(row)))
     return { title, text: t('trace.interrupted', { file, line }) }

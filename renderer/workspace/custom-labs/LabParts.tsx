@@ -72,7 +72,7 @@ function Services({ contents }: Props) {
     if (names.includes(name)) return t('editor.fileExists', { file: name })
     // A service's name follows the rules for a module's name, and its tab needs a unique name.
     const isReserved = labDefinitionFiles.some((file) => file === `${name}.ts`)
-    const isValid = !isReserved && !name.includes('/') && isModuleFile(`lib/${name}.ts`)
+    const isValid = !isReserved && /^[a-z0-9-]+$/.test(name) && isModuleFile(`lib/${name}.ts`)
     return isValid ? null : t('own.serviceNameRule')
   }
   const parts = names.map(

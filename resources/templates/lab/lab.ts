@@ -38,6 +38,13 @@ export default lab({
   },
   charts: [{ title: 'Cache hits and misses', unit: '/s', series: ['shop.hits', 'shop.misses'] }],
   // Keep scenarios short, because verification and grading run them thousands of times.
+  // Every service finds these variables in process.env. The host of REDIS_URL names a cache.
+  env: {
+    PORT: '3000',
+    DATABASE_URL: 'postgres://localhost',
+    REDIS_URL: 'redis://cache',
+    AMQP_URL: 'amqp://broker',
+  },
   scenarios: {
     // A learner sees the first scenario first, so it shows the simplest form of the problem.
     'steady-traffic': scenario({

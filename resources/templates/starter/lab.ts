@@ -6,6 +6,13 @@ export default lab({
     checkout: { restartAfterMs: 300 },
     payments: { database: true, restartAfterMs: 300 },
   },
+  // Every service finds these variables in process.env. The host of REDIS_URL names a cache.
+  env: {
+    PORT: '3000',
+    DATABASE_URL: 'postgres://localhost',
+    REDIS_URL: 'redis://cache',
+    AMQP_URL: 'amqp://broker',
+  },
   scenarios: {
     'lost-response': scenario({
       title: 'Lost response',

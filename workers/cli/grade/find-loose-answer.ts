@@ -2,8 +2,9 @@
 import path from 'node:path'
 import { isModuleFile, type LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
+import { listRelativeImports } from '../../../app/model/lab/relative-imports.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { isTestOrDeclaration, listRelativeImports } from '../read-modules.ts'
+import { isTestOrDeclaration } from '../read-modules.ts'
 import { findNamePrefix, removeCopySuffix } from './file-names.ts'
 
 interface LooseAnswer {

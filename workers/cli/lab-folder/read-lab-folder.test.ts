@@ -50,12 +50,10 @@ test('reports lab code that is misnamed or misplaced', () => {
   expect(names).toEqual(['lab.ts', 'services/order.ts'])
   expect(warnings).toEqual([
     expect.stringMatching(/^stock.ts is ignored. Put services in services\//),
-    expect.stringMatching(
-      /^services\/lib\/retryPolicy.ts is ignored .* as in lib\/retry-policy.ts/,
-    ),
-    expect.stringMatching(/^services\/payments.js is ignored .* as in payments.ts/),
     expect.stringMatching(/^Fast is ignored. The name of a variant/),
     'naive/ordr.ts is ignored. To use it in a variant, rename it to order.ts.',
+    expect.stringMatching(/^services\/lib\/retryPolicy.ts is ignored .* no service imports it/),
+    expect.stringMatching(/^services\/payments.js is ignored because lab.ts does not declare it/),
   ])
 })
 

@@ -4,6 +4,8 @@ import {
   expandSharedFileName,
   expandSharedServiceFiles,
   isModuleFile,
+  isServiceCode,
+  moduleNameRule,
   patternVariantId,
 } from '../../../app/model/lab/lab-files.ts'
 import { findClosestName } from '../../../app/model/lab/name-suggestions.ts'
@@ -14,6 +16,8 @@ import {
   patchFolder,
   patchNameRule,
 } from '../../../app/model/lab/patch-files.ts'
+import { toLabFileName } from '../../../app/model/lab/relative-imports.ts'
+import { hasConventionalName, selectCodeFiles } from '../../../app/model/lab/select-code-files.ts'
 import {
   parseSharedManifest,
   type SharedManifest,
@@ -38,7 +42,6 @@ const ignoredEntry = /^\.|^(node_modules|__\w+__)$|\.(d|test|spec)\.[cm]?[jt]sx?
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
 const sourceExtension = /\.[cm]?[jt]sx?(\.\w+)?$/i
 const variantName = /^[a-z][a-z0-9-]*$/
-const serviceName = /^[a-z][a-z0-9-]*(@[a-z0-9-]+)?\.ts$/
 
 type Warn = (line: string) => void
 
@@ -67,34 +70,38 @@ export function readLabFolder(folder: string, warn: Warn): LabFiles {
 function readLab(folder: string, warn: Warn): LabFiles {
   const entries = listEntries(folder)
   checkTopLevelFiles(folder, entries, warn)
-  const services = entries.includes('services') ? listCodeFiles(folder, 'services', warn) : []
+  const sharedManifest = entries.includes(sharedManifestFile)
+    ? readSharedManifest(folder, warn)
+    : null
+  const manifest = sharedManifest ?? {}
+  const read = (name: string): string => readText(joinFolderPath(folder, name))
+  const sources = entries.includes('services') ? listSourceFiles(folder, 'services') : []
+  const inServices = selectCodeFiles(sources, read, manifest)
+  const toFile = (path: string): string => path.slice('services/'.length)
+  const services = [...inServices.keys()].map(toFile)
   if (services.every(isModuleFile)) {
+    warnAboutIgnoredFiles(folder, sources, inServices, warn)
     throw new UsageError(
       `The lab in ${folder} has no services. Add a file such as ` +
         `${joinFolderPath(folder, 'services/api.ts')} for each service that lab.ts declares.`,
     )
   }
-  const sharedManifest = entries.includes(sharedManifestFile)
-    ? readSharedManifest(folder, warn)
-    : null
-  const manifest = sharedManifest ?? {}
   // A variant can replace a shared file, or the code of only one of its services.
   const replaceable = [
     ...services.flatMap((name) => expandSharedFileName(name, isModuleFile(name) ? {} : manifest)),
     ...Object.keys(manifest),
+    ...[...inServices.values()].filter((path) => !hasConventionalName(path)).map(toFile),
   ]
   const variants = entries.filter((name) => isVariant(folder, name, replaceable, warn))
+  sources.push(...variants.flatMap((variant) => listSourceFiles(folder, variant)))
+  const code = selectCodeFiles(sources, read, manifest)
+  warnAboutIgnoredFiles(folder, sources, code, warn)
   const names = [
     ...[...definitionFiles, ...lessonFiles].filter((name) => entries.includes(name)),
     ...(entries.includes('exercises.ts') ? listPatches(folder, patchFolder, warn) : []),
-    ...services.map((name) => `services/${name}`),
-    ...variants.flatMap((variant) =>
-      listCodeFiles(folder, variant, warn).map((name) => `${variant}/${name}`),
-    ),
+    ...code.keys(),
   ].sort()
-  const files = Object.fromEntries(
-    names.map((name) => [name, readText(joinFolderPath(folder, name))]),
-  )
+  const files = Object.fromEntries(names.map((name) => [name, read(code.get(name) ?? name)]))
   const sharedFiles = Object.fromEntries(
     names.flatMap((name) =>
       expandSharedFileName(name, name.includes('/') ? manifest : {})
@@ -102,6 +109,7 @@ function readLab(folder: string, warn: Warn): LabFiles {
         .map((expanded) => [expanded, name]),
     ),
   )
+  for (const [name, path] of code) if (name !== path) sharedFiles[name] = path
   return {
     id: deriveLabId(folder),
     files: expandSharedServiceFiles(files, manifest),
@@ -203,7 +211,7 @@ function isVariant(folder: string, name: string, code: readonly string[], warn: 
     entries
       .flatMap((entry) => expandSharedFileName(entry))
       .some((file) => code.includes(file.replace(/@.*/, '.ts'))) ||
-    code.some((file) => isModuleFile(file) && statIfPresent(`${directory}/${file}`) !== null)
+    code.some((file) => file.includes('/') && statIfPresent(`${directory}/${file}`) !== null)
   if (!replacesCode) {
     for (const file of entries.filter((entry) => sourceExtension.test(entry))) {
       const intended = findClosestName(toTypeScriptName(file), code)
@@ -220,8 +228,8 @@ function isVariant(folder: string, name: string, code: readonly string[], warn: 
   return false
 }
 
-/** Lists the services and modules in `services/` or a variant, by their paths within it. */
-function listCodeFiles(folder: string, name: string, warn: Warn): string[] {
+/** Lists the files in `services/` or a variant that look like code, by their paths in the lab. */
+function listSourceFiles(folder: string, name: string): string[] {
   const top = joinFolderPath(folder, name)
   const found: string[] = []
   let entryCount = 0
@@ -240,9 +248,8 @@ function listCodeFiles(folder: string, name: string, warn: Warn): string[] {
       const file = prefix + entry
       if (statIfPresent(`${top}/${file}`)?.isDirectory()) {
         visit(`${file}/`, [...ancestors, realPath])
-      } else if (isCodeFile(file)) found.push(file)
-      else if (sourceExtension.test(entry) && !isDerivedFile(entry, entries)) {
-        warn(`${top}/${file} is ignored because of its name. ${describeNamingRule(file)}`)
+      } else if (sourceExtension.test(entry) && !isDerivedFile(entry, entries)) {
+        found.push(`${name}/${file}`)
       }
     }
   }
@@ -250,15 +257,23 @@ function listCodeFiles(folder: string, name: string, warn: Warn): string[] {
   return found
 }
 
-const isCodeFile = (file: string) =>
-  isModuleFile(file) || expandSharedFileName(file).every((name) => serviceName.test(name))
+function warnAboutIgnoredFiles(
+  folder: string,
+  sources: readonly string[],
+  code: ReadonlyMap<string, string>,
+  warn: Warn,
+): void {
+  const used = new Set(code.values())
+  for (const path of sources.filter((source) => !used.has(source))) {
+    warn(`${joinFolderPath(folder, path)} is ignored because ${explainIgnoredFile(path)}`)
+  }
+}
 
-function describeNamingRule(file: string): string {
-  const rule = 'Names must use lowercase letters, digits, and hyphens, and end in .ts'
-  const suggestion = toTypeScriptName(file)
-    .replace(/(?<=[a-z0-9])(?=[A-Z])|[_ ]+|\.(?!ts$)/g, '-')
-    .toLowerCase()
-  return isCodeFile(suggestion) ? `${rule}, as in ${suggestion}.` : `${rule}.`
+function explainIgnoredFile(path: string): string {
+  if (!isServiceCode(toLabFileName(path))) return `of its name. ${moduleNameRule}`
+  return path.startsWith('services/')
+    ? 'lab.ts does not declare it and no service imports it.'
+    : 'no service imports it. To replace a file in services/, use the same name and extension.'
 }
 
 function readText(file: string): string {

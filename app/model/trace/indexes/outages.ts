@@ -2,6 +2,7 @@
  * Indexes the row ranges in which an instance was down, paused, or slow, or a link was partitioned.
  */
 import { EventKind } from '../format.ts'
+import { isCleanExit } from '../process-exit.ts'
 import type { TraceReader } from '../reader.ts'
 
 /**
@@ -63,7 +64,7 @@ export class OutageIndex {
       const code = trace.kind(row)
       if (code < EventKind.ready) continue
       for (const kind of endedByKind.get(code) ?? []) this.#end(kind, row)
-      const kind = startedByKind.get(code)
+      const kind = isCleanExit(trace, row) ? 'gone' : startedByKind.get(code)
       if (kind !== undefined) this.#begin(kind, row)
     }
     this.indexedRows = Math.max(this.indexedRows, to)

@@ -2,6 +2,7 @@
 
 import { EventKind } from '../format.ts'
 import { findRequestRow } from '../message-endpoints.ts'
+import { getKindLabel } from '../process-exit.ts'
 import type { TraceReader } from '../reader.ts'
 import { describeBrokerEvent } from './describe-broker-event.ts'
 import { describeHttpMessage } from './describe-http.ts'
@@ -34,7 +35,7 @@ const arrivals = new Set<number>([
 
 /** Returns the display name of an event's kind. Queries and exports use `kindName` instead. */
 export function formatEventKind(trace: TraceReader, row: number): string {
-  return trace.kind(row) === EventKind.fire ? 'timer tick' : trace.kindName(row)
+  return trace.kind(row) === EventKind.fire ? 'timer tick' : getKindLabel(trace, row)
 }
 
 /** Formats an event's peer and its method, topic, or queue, such as `→ order placeOrder`. */
@@ -329,7 +330,7 @@ export function findStatementRow(trace: TraceReader, row: number): number {
 export function describeEvent(trace: TraceReader, row: number, maxLength = 200): string {
   const partners = formatEventPeer(trace, row)
   const what = describeEventDetail(trace, row, maxLength)
-  return [trace.lane(trace.instance(row)).name, trace.kindName(row), partners, what]
+  return [trace.lane(trace.instance(row)).name, getKindLabel(trace, row), partners, what]
     .filter((part) => part !== '')
     .join(' ')
 }

@@ -3,6 +3,7 @@
  * tests store it in snapshots, so it should remain stable.
  */
 
+import { getKindLabel } from '../process-exit.ts'
 import type { TraceReader } from '../reader.ts'
 import { describeRecordedDetail, formatEventPeer } from './describe-event.ts'
 import { selectDisplayReader } from './display-payload.ts'
@@ -37,7 +38,7 @@ export function formatRecordedTraceRow(
 ): string {
   const time = formatTimestamp(trace.time(row)).padStart(timeWidth)
   const lane = trace.lane(trace.instance(row)).name.padEnd(laneWidth)
-  const kind = trace.kindName(row).padEnd(kindWidth)
+  const kind = getKindLabel(trace, row).padEnd(kindWidth)
   const rest = [formatEventPeer(trace, row), describeRecordedDetail(trace, row, maxLength)].filter(
     (part) => part !== '',
   )

@@ -58,6 +58,8 @@ export interface DeployedService {
   /** The delay from a crash to the automatic restart, or −1 to stay down. */
   readonly restartAfterUs: number
   readonly crashOnUnhandledError?: boolean
+  readonly env?: Readonly<Record<string, string>> | undefined
+  readonly args?: readonly string[] | undefined
   readonly cores: number
   /** Null if the lab declares no CPU costs for the service. */
   readonly getCpuCostMs: HandlerCpuCost | null

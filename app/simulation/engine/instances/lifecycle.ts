@@ -29,6 +29,8 @@ export function declareService(sim: CrashFaultContext, plan: SimulatedServiceCon
     hasOwnDisks: plan.hasOwnDisks ?? false,
     restartAfterUs: plan.restartAfterUs,
     crashOnUnhandledError: plan.crashOnUnhandledError ?? false,
+    env: plan.env,
+    args: plan.args,
     cores: plan.cores ?? 1,
     getCpuCostMs: plan.getCpuCostMs ?? null,
     meter: plan.meter,

@@ -2,6 +2,8 @@
 
 import { isHttpRequest } from '../../../model/trace/http-message-payloads.ts'
 import { type CrashFaultContext, crashInstance } from '../faults/crash.ts'
+import { detachCallFromInstance } from '../rpc/call-object-pool.ts'
+import { findHttpCall } from '../rpc/client-disconnect.ts'
 import { hasIdleConnection } from '../rpc/keep-alive.ts'
 import { listUnsettledCalls, notifyCallFailure } from '../rpc/send-request.ts'
 import { discardUnwrittenRequests } from '../rpc/unwritten-requests.ts'
@@ -73,9 +75,24 @@ export class ProcessControl {
   closeHttpConnections(instance: ServiceInstance, scope: 'all' | 'idle'): void {
     instance.idleConnections.clear()
     if (scope === 'idle') return
+    for (const call of listHttpRequests(instance)) this.#closeConnection(instance, call)
+  }
+
+  /** Ends a request whose handler will never respond. Returns false if the host cannot do that. */
+  closeHttpRequest(instance: ServiceInstance, caller: object): boolean {
+    const call = findHttpCall(instance, caller)
+    if (call === null) return false
+    if (!instance.alive) return true
+    if (!call.settled) this.#closeConnection(instance, call)
+    call.hasResponded = true
+    call.handler!.active--
+    detachCallFromInstance(instance, call)
+    return true
+  }
+
+  #closeConnection(instance: ServiceInstance, call: RpcCall): void {
     const message = `${instance.name} closed the connection: connection lost`
-    for (const call of listHttpRequests(instance))
-      notifyCallFailure(this.#sim, call, { code: 'lost', message, isClosedByCallee: true })
+    notifyCallFailure(this.#sim, call, { code: 'lost', message, isClosedByCallee: true })
   }
 
   /** Tests a condition in the next turn, and then after each 1 ms or 1% of the time so far. */

@@ -12,6 +12,8 @@ export interface CallFailure {
   readonly cause?: { name: string; message: string }
   /** Set if the callee exited after reading the request, which closes the connection normally. */
   readonly isClosedByCallee?: true
+  /** Whether the network gave up on the connection. */
+  readonly isUnreachable?: boolean
 }
 
 /** The state of a request that is being retransmitted. A duplicate of the request shares it. */

@@ -36,6 +36,13 @@ export function watchClientConnection(sim: SimulationContext, call: RpcCall, cal
   else scheduleDisconnect(sim, call)
 }
 
+/** Finds a request by the second argument of its handler. Returns null on a real-time host. */
+export function findHttpCall(server: ServiceInstance, caller: object): RpcCall | null {
+  let call = server.calls
+  while (call !== null && call.httpCaller !== caller) call = call.next
+  return call
+}
+
 function scheduleDisconnect(sim: SimulationContext, call: RpcCall): void {
   const { at: server, httpCaller, span, request } = call
   const notify = () => {

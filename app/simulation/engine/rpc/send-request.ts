@@ -128,7 +128,7 @@ export function notifyCallFailure(sim: RpcContext, call: RpcCall, failure: CallF
 export function failCallAsLost(sim: RpcContext, call: RpcCall, time: number): void {
   const count = connectionTimeoutUs / 1e6
   const message = formatEngineMessage('calleeUnreachable', { callee: call.to!.name, count })
-  failAt(sim, call, time, { code: 'lost', message })
+  failAt(sim, call, time, { code: 'lost', message, isUnreachable: true })
 }
 
 function failAt(sim: RpcContext, call: RpcCall, time: number, failure: CallFailure): void {

@@ -5,11 +5,14 @@
 
 import { EventKind } from '../../../model/trace/format.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
+import { asyncContext } from '../async-context.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
+import { warnAboutLimit } from '../limit-warnings.ts'
 import { retransmitWhile } from '../network/unreachable-machine.ts'
 import { Deque } from '../scheduler/deque.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../simulation-context.ts'
+import { SendBacklog } from './send-backlog.ts'
 import type {
   ClientSocket,
   ClientSocketListener,
@@ -148,6 +151,8 @@ class BrokerSocket implements ClientSocket {
   readonly #onFinished: () => void
   /** Null while the broker does not know the connection. */
   #session: SocketSession | null = null
+  readonly #backlog = new SendBacklog()
+  #lastWriteLine = 0
   #canClientWrite = true
   #canClientRead = true
 
@@ -179,9 +184,14 @@ class BrokerSocket implements ClientSocket {
       this.#toClient.send(null, () => this.#canClientWrite && this.#listener.onOpen())
       this.#session = server.accept({
         client: this.client,
-        write: (packet) =>
-          this.#session !== null &&
-          this.#toClient.send(packet, () => this.#canClientRead && this.#listener.onPacket(packet)),
+        write: (packet) => {
+          if (this.#session === null) return false
+          if (packet.isConfirmation || packet.name === undefined) this.#backlog.recordReply()
+          return this.#toClient.send(
+            packet,
+            () => this.#canClientRead && this.#listener.onPacket(packet),
+          )
+        },
         close: () => {
           this.#session = null
           this.#signalClose('EOF')
@@ -192,7 +202,10 @@ class BrokerSocket implements ClientSocket {
 
   write(packet: Packet): void {
     if (!this.#canClientWrite) return
+    this.#lastWriteLine = asyncContext.line
+    this.#backlog.recordWrite(this.#sim.now, packet.bytes.length)
     this.#sendToBroker(packet, (isDuplicated) => {
+      this.#backlog.recordArrival(packet.bytes.length)
       if (this.#session !== null) return this.#session.receive(packet, isDuplicated)
       this.#signalClose('ECONNRESET')
       if (packet.name === undefined) return
@@ -221,6 +234,13 @@ class BrokerSocket implements ClientSocket {
 
   /** The operating system closes the socket of a process that has exited. */
   closeAfterExit(): void {
+    const loss = this.#backlog.describeLoss(this.#sim.now)
+    if (loss !== null)
+      warnAboutLimit(
+        { sim: this.#sim, instance: this.client, line: this.#lastWriteLine },
+        loss,
+        'send backlog',
+      )
     this.end(formatEngineMessage('consumerExited'))
   }
 

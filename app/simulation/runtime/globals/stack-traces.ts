@@ -30,7 +30,7 @@ export function installStackTraceFormatter(): void {
   const prepare = (error: Error, frames: readonly Frame[]): string => {
     const labFrames = frames.filter(
       (frame) =>
-        /^[\w/-]+(@[\w-]+)?\.ts$/.test(frame.getFileName() ?? '') &&
+        /^[\w./-]+(@[\w-]+)?\.ts$/.test(frame.getFileName() ?? '') &&
         frame.getFunctionName() !== moduleWrapperFunctionName,
     )
     const lines = labFrames.map((frame) => `\n    at ${String(frame).replace(/:\d+(\)?)$/, '$1')}`)

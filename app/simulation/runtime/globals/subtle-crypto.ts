@@ -166,6 +166,7 @@ export function createSubtleCrypto(
   }
 
   return Object.freeze({
+    [Symbol.toStringTag]: 'SubtleCrypto',
     async digest(algorithm: Algorithm, data: BufferSource) {
       const name = typeof algorithm === 'string' ? algorithm : algorithm.name
       return complete(computeDigest(name, toUint8Array(data)).buffer)

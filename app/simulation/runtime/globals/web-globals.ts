@@ -55,6 +55,7 @@ export function installWebGlobals(realm: object, dependencies: WebGlobalDependen
       void Promise.resolve().then(() => void task())
     },
     performance: Object.freeze({
+      [Symbol.toStringTag]: 'Performance',
       now: sinceMs,
       get timeOrigin() {
         return getOriginMs()
@@ -63,6 +64,10 @@ export function installWebGlobals(realm: object, dependencies: WebGlobalDependen
     crypto: createCrypto(dependencies),
   }
   for (const [name, value] of Object.entries(globals)) {
+    // Libraries such as axios recognize an instance of a class by its tag.
+    const { prototype } = value as { prototype: object }
+    if (/^[A-Z]/.test(name) && !Object.hasOwn(prototype, Symbol.toStringTag))
+      Object.defineProperty(prototype, Symbol.toStringTag, { value: name, configurable: true })
     Object.defineProperty(realm, name, { value, writable: true, configurable: true })
   }
 }
@@ -77,6 +82,7 @@ function createCrypto({
     for (let i = 0; i < bytes.length; i++) bytes[i] = random.below(256)
   }
   return Object.freeze({
+    [Symbol.toStringTag]: 'Crypto',
     randomUUID: () => randomUUID(getRandom()),
     getRandomValues: <T extends ArrayBufferView>(into: T): T => {
       fill(toUint8Array(into))

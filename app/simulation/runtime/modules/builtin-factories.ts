@@ -6,20 +6,14 @@ import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
 import { createEffectsModule } from './effects.ts'
 import { createGlobalObject } from './global-object.ts'
-import { createHttpModule } from './http/http-module.ts'
+import { createHttpModule, createHttpsModule } from './http/http-module.ts'
 import { createHonoNodeServerModule } from './http/http-server.ts'
 import { createKafkaSocketModule } from './kafka/kafka-tracer.ts'
 import { createLibraryIntl } from './library-intl.ts'
 import {
-  createPathModule,
-  createQueryStringModule,
-  createUrlModule,
-  createUtilModule,
-  isIP,
-} from './library-utilities.ts'
-import {
   createClusterModule,
   createDiagnosticsChannelModule,
+  createEnvFileModule,
   createZlibModule,
 } from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
@@ -30,6 +24,12 @@ import { createClientHooksModule } from './sockets/client-hooks.ts'
 import { createStorageModule } from './storage.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 import { refuseFeature } from './unsupported-api-errors.ts'
+import { isIP } from './utilities/is-ip.ts'
+import { createOsModule } from './utilities/os.ts'
+import { createPathModule } from './utilities/path.ts'
+import { createQueryStringModule } from './utilities/querystring.ts'
+import { createUrlModule } from './utilities/url.ts'
+import { createUtilModule } from './utilities/util.ts'
 import { createStandardWebSocketModule } from './websocket/standard-websocket.ts'
 import { createWsModule } from './websocket/ws-module.ts'
 
@@ -50,6 +50,10 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   'timers/promises': createTimerPromisesModule,
   process: createProcessModule,
   http: createHttpModule,
+  https: createHttpsModule,
+  'stream/promises': ({ loadModule }) => loadModule('stream').promises as object,
+  os: createOsModule,
+  'orrery:env-file': createEnvFileModule,
   net: () => ({ isIP }),
   path: createPathModule,
   zlib: createZlibModule,

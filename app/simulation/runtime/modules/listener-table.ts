@@ -32,6 +32,8 @@ export class ListenerTable {
           .filter((entry) => entry.listener === listener)
           .slice(-1),
       )
+    const listeners = (event: string) => this.#list(event).map(({ listener }) => listener)
+    let maxListeners = 10
     Object.assign(target, {
       on: createAdd(false),
       addListener: createAdd(false),
@@ -42,7 +44,14 @@ export class ListenerTable {
       removeListener: off,
       removeAllListeners: (event?: string) =>
         this.#remove(event === undefined ? this.entries : this.#list(event)),
-      listeners: (event: string) => this.#list(event).map(({ listener }) => listener),
+      listeners,
+      rawListeners: listeners,
+      eventNames: () => [...new Set(this.entries.map(({ event }) => event))],
+      getMaxListeners: () => maxListeners,
+      setMaxListeners: (count: number) => {
+        maxListeners = count
+        return target
+      },
       listenerCount: (event: string) => this.#list(event).length,
       emit: this.emit.bind(this),
     })

@@ -1,4 +1,7 @@
 /** Provides the modules that bundled packages load but do not need in a simulated service. */
+
+import { warnAtRunningCode } from '../report-refusal.ts'
+import type { BuiltinModuleContext } from './module-context.ts'
 import { createUnsupportedExports } from './unsupported-api-errors.ts'
 
 const tracingEvents = ['start', 'end', 'asyncStart', 'asyncEnd', 'error']
@@ -25,10 +28,24 @@ export function createClusterModule(): object {
   }
 }
 
-/** Express decompresses only a request that has a `Content-Encoding`. */
-export const createZlibModule = (): object =>
-  createUnsupportedExports(
+/** Express and axios decompress only a body that has a `Content-Encoding`. */
+export const createZlibModule = (): object => ({
+  ...createUnsupportedExports(
     'zlib',
-    ['createGunzip', 'createInflate', 'createBrotliDecompress'],
+    ['createGunzip', 'createUnzip', 'createInflate', 'createBrotliDecompress'],
     'Send the body without compression',
-  )
+  ),
+  constants: {},
+})
+
+/** Replaces `node:fs` for dotenv. The variables are already set, so its file is empty. */
+export const createEnvFileModule = ({ instance: { service } }: BuiltinModuleContext): object => ({
+  readFileSync(): string {
+    if (Object.keys(service.env ?? {}).length === 0) {
+      warnAtRunningCode(
+        `In the simulation, dotenv reads no file. Set the variables in lab.ts, as in ${service.name}: { env: { PORT: '3000' } }.`,
+      )
+    }
+    return ''
+  },
+})

@@ -1,4 +1,6 @@
 /** Implements the events of `process`, and `process.exit`. */
+
+import { formatExitReason } from '../../../model/trace/process-exit.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
 import { asyncContext } from '../../engine/async-context.ts'
 import type { UnhandledErrorOrigin } from '../../engine/instances/instance.ts'
@@ -54,7 +56,7 @@ export class ProcessLifecycle {
     const status = Number(code ?? this.#process.exitCode ?? 0)
     if (!Number.isInteger(status)) throw createNodeArgumentTypeError('code', 'of type number', code)
     this.emitExit(status)
-    const reason = `exited with code ${status}`
+    const reason = formatExitReason(status)
     sim.processes.exit(instance, { reason, line, restartAfterUs: -1, isRequested: true })
     // The error only unwinds the stack, also if a fault has ended the instance first.
     instance.hasExited = true

@@ -40,13 +40,32 @@ export function createProcessModule(context: BuiltinModuleContext): object {
     })
   }
 
+  /** Each write becomes one entry of the log. */
+  const createOutput = (fd: number): object => ({
+    fd,
+    writable: true,
+    write(chunk: unknown, ...rest: unknown[]): boolean {
+      const log = getBinding('$log') as (line: number, text: string) => void
+      log(asyncContext.line, String(chunk).replace(/\n$/, ''))
+      if (typeof rest.at(-1) === 'function') nextTick(rest.at(-1) as () => void)
+      return true
+    },
+  })
+
   const process: object = {
-    env: createEnvironment({ NODE_ENV: 'production', HOSTNAME: instance.name }),
+    env: createEnvironment({
+      NODE_ENV: 'production',
+      HOSTNAME: instance.name,
+      ...instance.service.env,
+    }),
     platform: 'linux',
     version: 'v20.19.0',
     versions: { node: '20.19.0' },
     pid: 1000 * instance.lane + instance.replica.incarnationCount,
-    argv: [],
+    argv: ['node', `/${instance.program}.ts`, ...(instance.service.args ?? [])],
+    cwd: (): string => '/',
+    stdout: createOutput(1),
+    stderr: createOutput(2),
     exitCode: undefined,
     hrtime: Object.assign(hrtime, { bigint: readNanoseconds }),
     uptime: (): number => (readVirtualClockUs(sim) - instance.startedUs) / 1_000_000,

@@ -73,8 +73,27 @@ export function createServiceConsole(
   return Object.freeze(all)
 }
 
+const isConvertible = (value: unknown): boolean =>
+  typeof value !== 'symbol' && 'toString' in Object(value)
+
+/** As in Node.js, `%s` calls `toString` unless the language defines it. A Buffer has its own. */
+function hasCustomToString(value: unknown): boolean {
+  if (typeof value !== 'object' || typeof value?.toString !== 'function') return false
+  return [Object, Array, Date, Error].every(
+    ({ prototype }) => prototype.toString !== value.toString,
+  )
+}
+
+function formatJson(value: unknown): string {
+  try {
+    return String(JSON.stringify(value))
+  } catch {
+    return formatNestedLogValue(value)
+  }
+}
+
 /** Substitutes values for specifiers such as `%s` and `%d`, and appends the remaining values. */
-function formatMessage(parts: readonly unknown[]): string {
+export function formatMessage(parts: readonly unknown[]): string {
   const [text, ...values] = parts
   if (typeof text !== 'string' || values.length === 0 || !text.includes('%'))
     return formatLogArgs(parts)
@@ -83,8 +102,10 @@ function formatMessage(parts: readonly unknown[]): string {
     if (values.length === 0) return specifier
     const value = values.shift()
     if (kind === 'c') return ''
-    if (kind === 's') return formatLogArgs([value])
-    if (kind === 'd') return String(typeof value === 'object' ? Number.NaN : Number(value))
+    if (kind === 's') return formatLogArgs([hasCustomToString(value) ? String(value) : value])
+    if (typeof value === 'bigint' && (kind === 'd' || kind === 'i')) return `${value}n`
+    if (kind === 'j') return formatJson(value)
+    if (kind === 'd') return String(isConvertible(value) ? Number(value) : Number.NaN)
     if (kind === 'i') return String(Number.parseInt(String(value), 10))
     if (kind === 'f') return String(Number.parseFloat(String(value)))
     return formatNestedLogValue(value)

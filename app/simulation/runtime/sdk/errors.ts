@@ -8,12 +8,15 @@ function toFields<Fields extends object>(init: Fields | string | undefined): Fie
 
 /** Whether a call was lost because its callee exited after reading the request. */
 export let isClosedByCallee: (error: CallError) => boolean
+/** Whether a call was lost because the network gave up on its connection. */
+export let isUnreachable: (error: CallError) => boolean
 
 /** The error for a failed call. See `orrery.d.ts`. */
 export class CallError extends Error {
   readonly code: CallFailure['code']
   override readonly cause: CallFailure['cause']
   readonly #isClosedByCallee: boolean
+  readonly #isUnreachable: boolean
 
   /** Service code may pass a message, as it would to `Error`. */
   constructor(init?: CallFailure | string) {
@@ -23,8 +26,10 @@ export class CallError extends Error {
     this.code = failure.code
     this.cause = failure.cause
     this.#isClosedByCallee = failure.isClosedByCallee === true
+    this.#isUnreachable = failure.isUnreachable === true
   }
   static {
+    isUnreachable = (error) => error.#isUnreachable
     isClosedByCallee = (error) => error.#isClosedByCallee
   }
 }

@@ -45,6 +45,7 @@ import {
   socketClosed,
 } from './http-protocol-rules.ts'
 import { RouteNamer } from './http-routes.ts'
+import { warnAboutUnknownHost, warnIfUnreachable } from './http-warnings.ts'
 import type { CallFunction } from './rpc.ts'
 
 /** One request of a `fetch`, which sends another for each redirect that it follows. */
@@ -122,8 +123,9 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
     const cause = Object.assign(new Error(message), fields)
     return withSourceLocation(new TypeError(summary, { cause }), instance.program, line)
   }
+  const getSite = (line: number) => ({ sim, instance, name: 'fetch', line })
   const warn = (line: number, subject: string, explain: () => string) =>
-    warnAtCallSite({ sim, instance, name: 'fetch', line }, subject, explain)
+    warnAtCallSite(getSite(line), subject, explain)
 
   /** Resolves when the server closes a connection on which the client still expects bytes. */
   const waitForMissingBytes = (line: number, headers: Headers, { signal }: Attempt) =>
@@ -138,7 +140,7 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
     })
 
   const createResponse = (line: number, message: HttpResponseMessage, attempt: Attempt) => {
-    const { status } = message
+    const { status, statusText = getReasonPhrase(status) } = message
     const { headers, content } = decodeMessage(message)
     let body: BodyStream | null = null
     if (attempt.method !== 'HEAD' && !nullBodyStatuses.has(status)) {
@@ -150,7 +152,7 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
         warn(line, 'encoding', () => compressionWarning)
       }
     }
-    const response = new Response(body, { status, statusText: getReasonPhrase(status), headers })
+    const response = new Response(body, { status, statusText, headers })
     markResponseFetched(response, attempt.url.href, attempt.redirects > 0)
     return response
   }
@@ -166,10 +168,7 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
     if (headerFailure !== null) throw createNetworkError(line, headerFailure)
     const host = resolveHost(sim.deployment, url.hostname)
     if (host === null) {
-      warn(line, 'host', () => {
-        const known = [...sim.deployment.services.keys()].join(', ')
-        return `the host '${url.hostname}' is not a service or an instance of this lab, so the request fails with ENOTFOUND. The services are: ${known}.`
-      })
+      warnAboutUnknownHost(getSite(line), url.hostname)
       const message = `getaddrinfo ENOTFOUND ${url.hostname}`
       throw createNetworkError(line, { code: 'ENOTFOUND', message })
     }
@@ -227,6 +226,7 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       const message = findHttpResponse(error.cause)
       if (message !== null) return onResponse(message)
       if (isClosedByCallee(error)) throw createNetworkError(line, socketClosed)
+      warnIfUnreachable(getSite(line), error)
       throw fail(error.message, error.code === 'lost' ? 'ECONNRESET' : 'ECONNREFUSED')
     }
     // Unlike `await`, `then` restores the request context in code that is not instrumented.

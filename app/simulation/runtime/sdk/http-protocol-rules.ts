@@ -5,6 +5,7 @@ import type {
   HttpResponseMessage,
 } from '../../../model/trace/http-message-payloads.ts'
 import { type Headers, listHeaderNames } from '../globals/headers.ts'
+import { countBytes, decodeMessage } from './http-messages.ts'
 
 /** The `cause` of the error with which `fetch` or the reading of a body fails. */
 export interface FetchFailure {
@@ -35,7 +36,7 @@ export const responseLengthMismatch: FetchFailure = {
 export const idleConnectionMs = 6_000
 
 /** The default of `http.maxHeaderSize`. It counts the path and the headers' names and values. */
-const maxHeaderBytes = 16_384
+export const maxHeaderBytes = 16_384
 /** The size of the headers that Node.js adds and the simulation omits, such as `User-Agent`. */
 const defaultRequestHeaderBytes = 105
 
@@ -80,9 +81,47 @@ function countHeaderBytes(headers: HttpHeaderRecord): number {
   return bytes
 }
 
+const fetchHeaders: HttpHeaderRecord = {
+  connection: 'keep-alive',
+  accept: '*/*',
+  'accept-language': '*',
+  'sec-fetch-mode': 'cors',
+  'user-agent': 'node',
+  'accept-encoding': 'gzip, deflate',
+}
+const conditionalHeader = /^if-(match|none-match|modified-since|unmodified-since|range)$/
+
+/** Adds the headers that a real client sends but that the trace omits. */
+export function addImplicitHeaders(
+  message: HttpRequestMessage,
+  service: string,
+): HttpRequestMessage {
+  const { method, port, headers, body, bodyBase64 } = message
+  // Only `http.request` records a port, and a load has no Host header by default.
+  const isFetch = port === undefined && 'host' in headers
+  const isConditional = isFetch && Object.keys(headers).some((name) => conditionalHeader.test(name))
+  const isEmpty = (body ?? bodyBase64 ?? headers['transfer-encoding']) === undefined
+  const implicit = {
+    host: service.toLowerCase(),
+    ...(isFetch && fetchHeaders),
+    ...(isConditional && { pragma: 'no-cache', 'cache-control': 'no-cache' }),
+    ...(isEmpty && expectsBody(method) && { 'content-length': '0' }),
+  }
+  return { ...message, headers: { ...implicit, ...headers } }
+}
+
+/** The result is negative if the body is too long, and NaN if its declared length is invalid. */
+export function countMissingBytes(message: HttpRequestMessage): number {
+  const length = message.headers['content-length']
+  if (length === undefined) return 0
+  if (!/^\d+$/.test(String(length)) || 'transfer-encoding' in message.headers) return Number.NaN
+  return Number(length) - countBytes(decodeMessage(message).content ?? '')
+}
+
 /** Returns the status with which a server rejects a request before its handler sees it, or null. */
-export function findRejectionStatus({ method, path, headers }: HttpRequestMessage): number | null {
-  if (!knownMethods.has(method)) return 400
+export function findRejectionStatus(message: HttpRequestMessage): number | null {
+  const { method, path, headers } = message
+  if (!knownMethods.has(method) || !(countMissingBytes(message) >= 0)) return 400
   const bytes = path.length + countHeaderBytes(headers) + defaultRequestHeaderBytes
   return bytes >= maxHeaderBytes ? 431 : null
 }

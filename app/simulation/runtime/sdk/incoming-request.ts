@@ -31,7 +31,8 @@ export class IncomingConnection {
     if (!headers.has('host')) headers.set('host', site.instance.service.name.toLowerCase())
     if (content === null && expectsBody(method)) headers.set('content-length', 0)
     const url = `http://${headers.get('host')}${path}`
-    const body = content === null ? null : new BodyStream(content)
+    const isBodyIgnored = method === 'GET' || method === 'HEAD'
+    const body = content === null || isBodyIgnored ? null : new BodyStream(content)
     this.#request = new Request(url, { method, headers, body, duplex: 'half' })
     setSignalFactory(this.#request, () => {
       if (!detectsClose) warnAtCallSite(site, 'signal', () => realTimeWarning)

@@ -1,6 +1,8 @@
 /** Implements the SDK's `serve` function with `handle`. */
 
 import {
+  getReasonPhrase,
+  type HttpRequestMessage,
   type HttpResponseMessage,
   httpHandlerMethod,
   httpProtocol,
@@ -19,15 +21,22 @@ import {
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
+import {
+  type Caller,
+  MessageHandler,
+  portListeners,
+  type ResponseParts,
+  selectListener,
+} from './http-listeners.ts'
 import { countBytes, encodeBody, encodeHeaders } from './http-messages.ts'
-import { findRejectionStatus } from './http-protocol-rules.ts'
+import { countMissingBytes, findRejectionStatus } from './http-protocol-rules.ts'
 import { addIncomingMessage, IncomingConnection } from './incoming-request.ts'
 import { serveOptionRules } from './option-schemas.ts'
 import { type ArgumentRule, checkArgument, checkOptions } from './validate-arguments.ts'
 import type { RpcHandlerSettings } from './validate-rpc-arguments.ts'
 
 type FetchHandler = (request: Request, caller: unknown) => unknown
-type App = FetchHandler | { fetch: FetchHandler }
+type App = MessageHandler | FetchHandler | { fetch: FetchHandler }
 
 export type HandleFunction = (
   line: number,
@@ -42,7 +51,9 @@ export const disconnectListeners = new WeakMap<object, () => void>()
 const appRule: ArgumentRule = {
   expected: 'a function or an object with a fetch method',
   accepts: (app) =>
-    typeof app === 'function' || typeof (app as { fetch?: unknown } | null)?.fetch === 'function',
+    app instanceof MessageHandler ||
+    typeof app === 'function' ||
+    typeof (app as { fetch?: unknown } | null)?.fetch === 'function',
 }
 
 function readResponseBody(site: SdkCallSite, { body, bodyUsed }: Response): BodyContent | null {
@@ -62,10 +73,19 @@ function encodeResponse(site: SdkCallSite, method: string, response: unknown): H
     const actual = response instanceof Response ? 'Response.error()' : describeValue(response)
     throw createArgumentError(site, `the handler must return a Response, but returned ${actual}.`)
   }
-  const { status } = response
+  const content = method === 'HEAD' ? null : readResponseBody(site, response)
+  return encodeParts(site, method, { status: response.status, headers: response.headers, content })
+}
+
+function encodeParts(
+  site: SdkCallSite,
+  method: string,
+  response: ResponseParts,
+): HttpResponseMessage {
+  const { status, statusText = getReasonPhrase(status) } = response
   const headers = encodeHeaders(response.headers)
   const length = response.headers.get('content-length')
-  let content = method === 'HEAD' ? null : readResponseBody(site, response)
+  let { content } = response
   if (length !== null && !nullBodyStatuses.has(status)) {
     const actual = countBytes(content ?? '')
     const isWrong = method !== 'HEAD' && Number(length) !== actual
@@ -81,7 +101,11 @@ function encodeResponse(site: SdkCallSite, method: string, response: unknown): H
       )
     }
   }
-  return { protocol: httpProtocol, status, headers, ...encodeBody(content) }
+  // `node:http`, which always sets a reason phrase, sends the header even without a body.
+  if (length !== null && content === null && 'statusText' in response)
+    headers['content-length'] = length
+  const phrase = statusText !== getReasonPhrase(status) && { statusText }
+  return { protocol: httpProtocol, status, ...phrase, headers, ...encodeBody(content) }
 }
 
 /**
@@ -103,22 +127,36 @@ export function createServe(
     const site = { sim, instance, name: 'serve', line }
     checkArgument(site, 'app', appRule, app)
     const concurrency = checkOptions(site, serveOptionRules, options)?.concurrency
+    const respond = (target: App, message: HttpRequestMessage, caller: Caller): unknown => {
+      if (target instanceof MessageHandler)
+        return target
+          .handle(message, caller)
+          .then((parts) => encodeParts(site, message.method, parts))
+      // The rest of the body never arrives. The client has reported a warning.
+      if (countMissingBytes(message) > 0) return new Promise(() => {})
+      const request = getConnection(caller).createRequest(site, message, detectsDisconnects)
+      addIncomingMessage(caller, request, message.path)
+      const result =
+        typeof target === 'function' ? target(request, caller) : target.fetch(request, caller)
+      const encode = (response: unknown) => encodeResponse(site, message.method, response)
+      return result instanceof Response ? encode(result) : Promise.resolve(result).then(encode)
+    }
     const run = (message: unknown, caller: unknown) => {
       if (!isHttpRequest(message)) {
         throw createArgumentError(site, 'the call is not an HTTP request. Send it with fetch().')
       }
       const status = findRejectionStatus(message)
       if (status !== null) return { protocol: httpProtocol, status, headers: {} }
-      const request = getConnection(caller as object).createRequest(
-        site,
-        message,
-        detectsDisconnects,
-      )
-      addIncomingMessage(caller as { from: string }, request, message.path)
-      const result = typeof app === 'function' ? app(request, caller) : app.fetch(request, caller)
-      const encode = (response: unknown) => encodeResponse(site, message.method, response)
-      return result instanceof Response ? encode(result) : Promise.resolve(result).then(encode)
+      const listener = selectListener(site, message, caller as Caller)
+      const response = respond((listener?.app as App | undefined) ?? app, message, caller as Caller)
+      if (listener !== undefined && response instanceof Promise) {
+        listener.activeCount++
+        const finish = (): number => listener.activeCount--
+        sim.nativeThen.call(response, finish, finish)
+      }
+      return response
     }
+    portListeners.delete(instance)
     if (instance.isHttpServerClosed) sim.processes.reopenHttpServer(instance)
     instance.onClientDisconnect = (caller) => {
       getConnection(caller).close()

@@ -11,6 +11,7 @@ import {
   SequenceStepShape,
 } from '../../../../app/model/trace/indexes/sequence-steps.ts'
 import { findRequestRow, getRejectionCode } from '../../../../app/model/trace/message-endpoints.ts'
+import { isCleanExit } from '../../../../app/model/trace/process-exit.ts'
 import type { TraceReader } from '../../../../app/model/trace/reader.ts'
 import { t, type UiMessages } from '../../../base/i18n/translate.ts'
 
@@ -84,6 +85,7 @@ export function getLifelineMark(trace: TraceReader, row: number): LifelineMarkSt
   const kind = trace.kind(row)
   if (kind === EventKind.reject)
     return { glyph: 'cross', label: getRejectionCode(trace, row), failed: true }
+  if (isCleanExit(trace, row)) return { glyph: 'ring', label: t('marks.exit'), failed: false }
   const mark = marksByKind.get(kind)
   if (mark === undefined) return { glyph: 'dot', label: trace.kindName(row), failed: false }
   const { glyph, labelKey, failed } = mark

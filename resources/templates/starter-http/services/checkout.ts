@@ -14,7 +14,7 @@ async function tryCharge(order: Order): Promise<{ ok: boolean; body: string } | 
   // A request that times out might have succeeded, so every attempt must send the same key.
   const idempotencyKey = order.id
   try {
-    const response = await fetch('http://payments/charges', {
+    const response = await fetch('http://payments:3000/charges', {
       method: 'POST',
       headers: { 'content-type': 'application/json', 'idempotency-key': idempotencyKey },
       body: JSON.stringify({ orderId: order.id, amountCents: order.amountCents }),
@@ -45,4 +45,4 @@ app.post('/orders', async (c) => {
   return c.text('The payment service is unavailable.', 503)
 })
 
-serve({ fetch: app.fetch, port: 3000 })
+serve({ fetch: app.fetch, port: Number(process.env.PORT) })

@@ -50,4 +50,4 @@ app.post('/charges', async (c) => {
   return c.json({ charged: orderId }, 201)
 })
 
-serve({ fetch: app.fetch, port: 3000 })
+serve({ fetch: app.fetch, port: Number(process.env.PORT) })

@@ -1,11 +1,11 @@
-/** The server of `@hono/node-server` and `node:http`, on the SDK's `serve`. It has no real port. */
+/** The server of `@hono/node-server` and `node:http`, on the SDK's `serve`. */
 import { setHandleOpen } from '../../../engine/instances/open-handles.ts'
-import { warnAtRunningCode } from '../../report-refusal.ts'
+import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import { type PortListener, portListeners } from '../../sdk/http-listeners.ts'
 import { ListenerTable } from '../listener-table.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 
 interface ServerOptions {
-  readonly fetch?: unknown
   readonly port?: number
   readonly hostname?: string
 }
@@ -30,16 +30,28 @@ function warnAboutMissingEvent(event: string): void {
   )
 }
 
-const defaultTimeoutsMs = {
+const ignoredSettings = {
   timeout: 0,
   keepAliveTimeout: 5_000,
   headersTimeout: 60_000,
   requestTimeout: 300_000,
+  maxConnections: undefined,
+  maxHeadersCount: null,
+  maxRequestsPerSocket: 0,
 }
 
-export function warnAboutTimeout(name: string): void {
-  warnAtRunningCode(`The simulated server ignores its ${name}. Use a timer in the handler.`)
+function warnAboutSetting(name: string): void {
+  warnAtRunningCode(`The simulated server ignores its ${name}. Enforce the limit in the handler.`)
 }
+
+const missingMembers =
+  'allowHalfOpen connectionsCheckingInterval highWaterMark httpAllowHalfOpen insecureHTTPParser ' +
+  'joinDuplicateHeaders keepAlive keepAliveInitialDelay keepAliveTimeoutBuffer listen maxHeaderSize ' +
+  'noDelay pauseOnConnect rejectNonStandardBodyWrites requireHostHeader shouldUpgradeCallback'
+
+const serverPrototype = Object.freeze(
+  warnAboutMissingMembers({}, 'a server', missingMembers, 'It does not model TCP connections.'),
+)
 
 const createNotRunningError = (): Error =>
   Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' })
@@ -52,7 +64,8 @@ export function createHttpServer(
   const { processes } = sim
   const state: HttpServerState = { isListening: false, socketCount: 0 }
   let address: object | null = null
-  let hasRequests = false
+  let portListener: PortListener | null = null
+  let hasRequests = (): boolean => false
   let isClosing = false
   const emitClose = (): void => {
     isClosing = false
@@ -63,7 +76,19 @@ export function createHttpServer(
       sim.uncaught(error, instance, true)
     }
   }
+  const stopListening = (): void => {
+    const others = portListeners.get(instance)?.filter((other) => other !== portListener) ?? []
+    if (others.length > 0) {
+      portListeners.set(instance, others)
+      hasRequests = () => portListener!.activeCount > 0
+      return
+    }
+    processes.closeHttpServer(instance, () => {
+      hasRequests = () => false
+    })
+  }
   const server = {
+    __proto__: serverPrototype,
     address: () => (state.isListening ? address : null),
     get listening(): boolean {
       return state.isListening
@@ -75,12 +100,10 @@ export function createHttpServer(
       if (state.isListening) {
         state.isListening = false
         state.onStopListening?.()
-        processes.closeHttpServer(instance, () => {
-          hasRequests = false
-        })
+        stopListening()
       }
       if (!isClosing)
-        processes.waitUntil(instance, () => !hasRequests && state.socketCount === 0, emitClose)
+        processes.waitUntil(instance, () => !hasRequests() && state.socketCount === 0, emitClose)
       isClosing = true
       return server
     },
@@ -90,32 +113,60 @@ export function createHttpServer(
     closeIdleConnections(): void {
       if (instance.alive) processes.closeHttpConnections(instance, 'idle')
     },
+    getConnections(callback: (error: null, count: number) => void): object {
+      warnAtRunningCode(
+        'In the simulation, server.getConnections() does not count idle connections.',
+      )
+      const count = (portListener?.activeCount ?? 0) + state.socketCount
+      ;(loadModule('process').nextTick as (task: () => void) => void)(() => callback(null, count))
+      return server
+    },
+    ref(): object {
+      if (state.isListening) setHandleOpen(instance, server, 'the HTTP server')
+      return server
+    },
+    unref(): object {
+      setHandleOpen(instance, server, null)
+      return server
+    },
     setTimeout(): object {
-      warnAboutTimeout('timeout')
+      warnAboutSetting('timeout')
       return server
     },
   }
   const listeners = new ListenerTable(server, (event) => {
     if (!extraEvents.includes(event)) warnAboutMissingEvent(event)
   })
-  for (const [name, value] of Object.entries(defaultTimeoutsMs)) {
+  for (const [name, value] of Object.entries(ignoredSettings)) {
     let current = value
-    const set = (ms: number): void => {
-      current = ms
-      warnAboutTimeout(name)
+    const set = (next: number): void => {
+      current = next
+      warnAboutSetting(name)
     }
-    Object.defineProperty(server, name, { get: () => current, set })
+    Object.defineProperty(server, name, { get: () => current, set, configurable: true })
   }
   httpServerStates.set(server, state)
-  const listen = (options: ServerOptions, onListen?: (address: object) => void): void => {
-    ;(getBinding('serve') as (app: unknown) => void)(options)
+  const listen = (
+    app: object,
+    options: ServerOptions,
+    onListen?: (address: object) => void,
+  ): void => {
+    const port = Number(options?.port ?? 3000)
+    const open = (instance.isHttpServerClosed ? undefined : portListeners.get(instance)) ?? []
+    const others = open.filter((other) => other.port !== port)
+    // All servers of an instance share one handler. `serve` reports a port that is used twice.
+    if (open.length === 0 || others.length < open.length)
+      (getBinding('serve') as (app: unknown) => void)(app)
+    else instance.meter?.references.roots.set(`port ${port}`, app)
+    portListener = { port, app, activeCount: 0 }
+    portListeners.set(instance, [...others, portListener])
     loadModule('process')
     instance.processListeners!.endOnUnhandledSigterm()
-    const { port = 3000, hostname = '::' } = options
+    const { hostname = '::' } = options
     const bound = { address: hostname, family: hostname.includes(':') ? 'IPv6' : 'IPv4', port }
     address = bound
     state.isListening = true
-    hasRequests = true
+    hasRequests = () => true
     setHandleOpen(instance, server, 'the HTTP server')
     void Promise.resolve().then(() => {
       const result = onListen?.(bound)
@@ -129,7 +180,7 @@ export function createHttpServer(
 export const createHonoNodeServerModule = (context: BuiltinModuleContext): object => ({
   serve(options: ServerOptions, onListen?: (address: object) => void): object {
     const { server, listen } = createHttpServer(context)
-    listen(options, onListen)
+    listen(options, options, onListen)
     return server
   },
 })

@@ -14,8 +14,8 @@ import type {
 import { warnAtRunningCode } from '../../report-refusal.ts'
 import { refuseMissingBroker } from '../../sdk/metered-access.ts'
 import { noTimer, startClientTimer } from '../client-timer.ts'
-import { isIP } from '../library-utilities.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
+import { isIP } from '../utilities/is-ip.ts'
 import { runInWriterContext, scheduleUntraced } from './client-hooks.ts'
 
 /** Records what one socket sends and receives, in terms of messages. */

@@ -1,0 +1,13 @@
+import { EventKind } from './format.ts'
+import type { TraceReader } from './reader.ts'
+
+/** The payload of the event that `process.exit` records. */
+export const formatExitReason = (code: number): string => `exited with code ${code}`
+
+/** An exit with code 0 has the effects and the event kind of a crash, but is not shown as one. */
+export const isCleanExit = (trace: TraceReader, row: number): boolean =>
+  trace.kind(row) === EventKind.crash && trace.payload(row) === formatExitReason(0)
+
+/** Returns the name of an event's kind, or `exit` for an exit with code 0. */
+export const getKindLabel = (trace: TraceReader, row: number): string =>
+  isCleanExit(trace, row) ? 'exit' : trace.kindName(row)

@@ -1,0 +1,69 @@
+/** Implements `http.Agent`. It limits concurrent requests, but has no pool of connections. */
+import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
+import type { Emitter } from './stream-types.ts'
+
+export type HttpAgent = InstanceType<ReturnType<typeof defineAgent>>
+
+interface AgentOptions {
+  readonly keepAlive?: boolean
+  readonly maxSockets?: number
+  readonly timeout?: number
+}
+
+/** A request that has a connection or waits for one. */
+interface AgentRequest {
+  start(): void
+  destroy(): void
+}
+
+const supportedOptions = ['keepAlive', 'maxSockets', 'timeout']
+const missingMembers =
+  'addRequest agentKeepAliveTimeoutBuffer createConnection createSocket defaultPort freeSockets ' +
+  'getName keepAliveMsecs keepSocketAlive maxFreeSockets maxTotalSockets protocol removeSocket ' +
+  'requests reuseSocket scheduling sockets totalSocketCount'
+
+export function defineAgent({ loadModule }: BuiltinModuleContext) {
+  const EventEmitter = loadModule('events').EventEmitter as new () => Emitter
+
+  class Agent extends EventEmitter {
+    readonly options: AgentOptions
+    keepAlive: boolean
+    maxSockets: number
+    /** The first `maxSockets` requests to each origin have a connection. */
+    readonly #queues = new Map<string, AgentRequest[]>()
+
+    constructor(options: AgentOptions = {}) {
+      super()
+      this.options = { ...options }
+      this.keepAlive = options.keepAlive ?? false
+      this.maxSockets = options.maxSockets || Infinity
+      const ignored = Object.keys(options).filter((name) => !supportedOptions.includes(name))
+      if (ignored.length === 0) return
+      warnAtRunningCode(
+        `The simulation has no connection pool or TLS, so an Agent ignores these options: ${ignored.join(', ')}.`,
+      )
+    }
+
+    destroy(): void {
+      for (const queue of this.#queues.values())
+        for (const request of queue.slice(0, this.maxSockets)) request.destroy()
+    }
+
+    /** Starts the request when a connection is free, and returns a function that frees it again. */
+    _enqueue(origin: string, request: AgentRequest): () => void {
+      const queue = this.#queues.get(origin) ?? []
+      this.#queues.set(origin, queue)
+      if (queue.push(request) <= this.maxSockets) request.start()
+      return () => {
+        const index = queue.indexOf(request)
+        if (index < 0) return
+        queue.splice(index, 1)
+        if (index < this.maxSockets) queue[this.maxSockets - 1]?.start()
+      }
+    }
+  }
+  const advice = 'It supports only keepAlive, maxSockets, and timeout.'
+  warnAboutMissingMembers(Agent.prototype, 'an Agent', missingMembers, advice)
+  return Agent
+}

@@ -1,0 +1,212 @@
+/** Implements `http.ClientRequest`, on which the Node.js adapter of axios runs. */
+import {
+  getReasonPhrase,
+  type HttpResponseMessage,
+} from '../../../../model/trace/http-message-payloads.ts'
+import { asyncContext } from '../../../engine/async-context.ts'
+import { AbortController } from '../../globals/abort.ts'
+import { DOMException } from '../../globals/event-target.ts'
+import { encodeBase64, encodeUtf8 } from '../../globals/installed-globals.ts'
+import { nullBodyStatuses } from '../../globals/response.ts'
+import { warnAboutMissingMembers } from '../../report-refusal.ts'
+import { idleConnectionMs } from '../../sdk/http-protocol-rules.ts'
+import { bindContext } from '../bind-context.ts'
+import { startClientTimer } from '../client-timer.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
+import type { HttpAgent } from './agent.ts'
+import { createError, createResetError, runListeners } from './http-errors.ts'
+import type { defineSocket } from './http-socket.ts'
+import type { IncomingMessageClass } from './incoming-message.ts'
+import type { OutgoingContent, OutgoingMessageClass } from './outgoing-message.ts'
+import { getDefaultPort, type RequestOptions } from './request-options.ts'
+import { sendMessage } from './send-message.ts'
+import type { Listener, Readable } from './stream-types.ts'
+
+interface BaseClasses {
+  readonly Socket: ReturnType<typeof defineSocket>
+  readonly IncomingMessage: IncomingMessageClass
+  readonly OutgoingMessage: OutgoingMessageClass
+}
+
+const missingMembers =
+  'insecureHTTPParser joinDuplicateHeaders maxHeaderSize maxHeadersCount onSocket parser ' +
+  'reusedSocket socketPath timeoutCb upgradeOrConnect'
+
+/** axios has its own timer, and destroys the request with one of these codes. */
+const timeoutCodes: readonly unknown[] = ['ECONNABORTED', 'ETIMEDOUT']
+
+export function defineClientRequest(
+  context: BuiltinModuleContext,
+  { Socket, IncomingMessage, OutgoingMessage }: BaseClasses,
+) {
+  const { sim, loadModule } = context
+  const nextTick = loadModule('process').nextTick as (task: () => void) => void
+
+  class ClientRequest extends OutgoingMessage {
+    readonly method: string
+    readonly protocol: string
+    readonly host: string
+    readonly path: string
+    readonly agent: HttpAgent
+    timeout: number | undefined
+    aborted = false
+    res: Readable | null = null
+    readonly #options: RequestOptions
+    readonly #line = asyncContext.line
+    readonly #controller = new AbortController()
+    /** The message, while it waits for a connection. */
+    #unsent: OutgoingContent | null = null
+    #hasTimedOut = false
+    readonly #freeConnection: () => void
+
+    constructor(options: RequestOptions, agent: HttpAgent) {
+      super()
+      const { protocol, host, port, auth } = options
+      this.#options = options
+      this.method = options.method
+      this.protocol = protocol
+      this.host = host
+      this.path = options.path
+      this.agent = agent
+      this.timeout = options.timeout
+      this._addHeaders(options.headers ?? {})
+      const origin = port === getDefaultPort(protocol) ? host : `${host}:${port}`
+      if (!this.getHeader('host')) this.setHeader('Host', origin)
+      if (auth && !this.hasHeader('authorization'))
+        this.setHeader('Authorization', `Basic ${encodeBase64(encodeUtf8(auth))}`)
+      this.#freeConnection = agent._enqueue(origin, {
+        start: bindContext(sim, () => nextTick(() => this.#connect())),
+        destroy: () => this.destroy(),
+      })
+      this.#followSignal()
+    }
+
+    setTimeout(ms: number, listener?: Listener): this {
+      if (listener !== undefined) this.once('timeout', listener)
+      this.timeout = ms
+      this.socket?.setTimeout(ms)
+      return this
+    }
+    clearTimeout(): void {
+      this.setTimeout(0)
+    }
+    // These settings change nothing for a request and a response that are one message each.
+    setNoDelay(): void {}
+    setSocketKeepAlive(): void {}
+
+    abort(): void {
+      if (!this.aborted) nextTick(() => this.emit('abort'))
+      this.aborted = true
+      this.destroy()
+    }
+
+    destroy(error?: Error & { code?: unknown }): this {
+      if (this.destroyed) return this
+      this.destroyed = true
+      const isTimeout = this.#hasTimedOut || timeoutCodes.includes(error?.code)
+      // The reason decides whether the trace shows the call as timed out or as aborted.
+      this.#controller.abort(
+        isTimeout ? new DOMException('', 'TimeoutError') : this.#options.signal?.reason,
+      )
+      this.socket?.destroy()
+      this.#freeConnection()
+      nextTick(() => {
+        if (error || this.res === null)
+          this.emit('error', error ?? createResetError('socket hang up'))
+        this.res?.destroy(createResetError('aborted'))
+        this._markClosed()
+      })
+      return this
+    }
+
+    _implicitHeader(): void {
+      this.headersSent = true
+    }
+
+    _transmit(content: OutgoingContent): void {
+      this.#unsent = content
+      if (this.socket !== null) this.#send()
+    }
+
+    #followSignal(): void {
+      const { signal } = this.#options
+      if (!signal) return
+      const abort = (): void => {
+        const error = createError(Error, 'ABORT_ERR', 'The operation was aborted')
+        this.destroy(Object.assign(error, { name: 'AbortError', cause: signal.reason }))
+      }
+      if (signal.aborted) abort()
+      signal.addEventListener('abort', abort)
+      this.once('close', () => signal.removeEventListener('abort', abort))
+    }
+
+    #connect(): void {
+      if (this.destroyed) return
+      const ends = { peer: this.host, remotePort: this.#options.port }
+      this.socket = new Socket(ends, (error) => this.destroy(error))
+      // As in Node.js, this reference makes a request circular, so it cannot be sent as JSON.
+      Object.assign(this.socket, { _httpMessage: this })
+      this.socket.setTimeout(this.timeout ?? this.agent.options.timeout ?? 0)
+      this.socket.on('timeout', () => {
+        this.#hasTimedOut = true
+        this.emit('timeout')
+      })
+      this.emit('socket', this.socket)
+      this.#send()
+    }
+
+    #send(): void {
+      const content = this.#unsent
+      if (content === null || this.destroyed) return
+      this.#unsent = null
+      const { keepAlive, maxSockets } = this.agent
+      if (!content.headers.has('connection'))
+        content.headers.set(
+          'connection',
+          keepAlive || maxSockets < Infinity ? 'keep-alive' : 'close',
+        )
+      const onResponse = (message: HttpResponseMessage): void =>
+        runListeners(context, () => this.#receive(message))
+      sendMessage(context, {
+        ...this.#options,
+        ...content,
+        line: this.#line,
+        signal: this.#controller.signal,
+      }).then(onResponse, (error: Error) => this.destroy(error))
+      this.writableFinished = true
+      nextTick(() => this.emit('finish'))
+    }
+
+    #receive(message: HttpResponseMessage): void {
+      if (this.destroyed) return
+      const { status, statusText = getReasonPhrase(status) } = message
+      const canHaveBody = this.method !== 'HEAD' && !nullBodyStatuses.has(status)
+      const response = new IncomingMessage(this.socket!, message, canHaveBody)
+      this.res = Object.assign(response, {
+        statusCode: status,
+        statusMessage: statusText,
+        req: this,
+      })
+      if (response.complete) this.socket!._release()
+      else
+        this.once(
+          'close',
+          startClientTimer(
+            context,
+            idleConnectionMs,
+            bindContext(sim, () => this.destroy()),
+          ),
+        )
+      // As in Node.js, a response that is never read keeps its connection.
+      response.once('end', () => {
+        this.destroyed = true
+        this.#freeConnection()
+        nextTick(() => this._markClosed())
+      })
+      if (!this.emit('response', response)) response.resume()
+    }
+  }
+  const advice = 'A request and its response are one message each.'
+  warnAboutMissingMembers(ClientRequest.prototype, 'a client request', missingMembers, advice)
+  return ClientRequest
+}

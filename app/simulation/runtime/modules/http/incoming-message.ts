@@ -1,0 +1,80 @@
+/** Implements `http.IncomingMessage`, which is a server's request or a client's response. */
+import type {
+  HttpHeaderRecord,
+  HttpMessage,
+} from '../../../../model/trace/http-message-payloads.ts'
+import { warnAboutMissingMembers } from '../../report-refusal.ts'
+import { countBytes, decodeMessage } from '../../sdk/http-messages.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
+import type { HttpSocket } from './http-socket.ts'
+import type { Listener, Readable } from './stream-types.ts'
+
+export type IncomingMessageClass = ReturnType<typeof defineIncomingMessage>
+
+export function defineIncomingMessage({ loadModule }: BuiltinModuleContext) {
+  const BaseStream = loadModule('stream').Readable as new () => Readable
+
+  class IncomingMessage extends BaseStream {
+    readonly httpVersion = '1.1'
+    readonly httpVersionMajor = 1
+    readonly httpVersionMinor = 1
+    readonly headers: HttpHeaderRecord
+    readonly headersDistinct: Record<string, string[]> = {}
+    readonly rawHeaders: string[] = []
+    readonly trailers = {}
+    readonly trailersDistinct = {}
+    readonly rawTrailers = []
+    readonly joinDuplicateHeaders = false
+    readonly upgrade = false
+    readonly socket: HttpSocket
+    readonly connection: HttpSocket
+    readonly client: HttpSocket
+    /** False if the sender has declared a longer body than it has sent. */
+    readonly complete: boolean
+    aborted = false
+    method: string | null = null
+    url = ''
+    statusCode: number | null = null
+    statusMessage: string | null = null
+
+    constructor(socket: HttpSocket, message: HttpMessage, canHaveBody = true) {
+      super()
+      this.socket = socket
+      this.connection = socket
+      this.client = socket
+      const { headers, content } = decodeMessage(message)
+      const length = headers.get('content-length')
+      this.headers = { ...message.headers, ...(length !== null && { 'content-length': length }) }
+      for (const [name, value] of Object.entries(this.headers)) {
+        const values = [value].flat()
+        this.headersDistinct[name] = values
+        for (const item of values) this.rawHeaders.push(name, item)
+      }
+      this.complete = !(canHaveBody && Number(length) > countBytes(content ?? ''))
+      if (content !== null) this.push(content)
+      if (this.complete) this.push(null)
+    }
+
+    setTimeout(ms: number, listener?: Listener): this {
+      if (listener !== undefined) this.on('timeout', listener)
+      this.socket.setTimeout(ms)
+      return this
+    }
+
+    _read(): void {}
+
+    /** As in Node.js, the error is emitted only if it has a listener. */
+    _destroy(error: Error | null, done: (error: Error | null) => void): void {
+      if (!this.readableEnded) {
+        this.aborted = true
+        this.emit('aborted')
+        // A pipeline detaches the socket from a request that it destroys.
+        this.socket?.destroy()
+      }
+      done(this.listenerCount('error') > 0 ? error : null)
+    }
+  }
+  const advice = "Listen for the 'close' event of the response."
+  warnAboutMissingMembers(IncomingMessage.prototype, 'an incoming message', 'signal', advice)
+  return IncomingMessage
+}

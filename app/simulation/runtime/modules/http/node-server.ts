@@ -1,0 +1,117 @@
+/** Implements `http.createServer`, on which Express runs. */
+import type { HttpRequestMessage } from '../../../../model/trace/http-message-payloads.ts'
+import { Headers } from '../../globals/headers.ts'
+import { warnAtRunningCode } from '../../report-refusal.ts'
+import { type Caller, MessageHandler, type ResponseParts } from '../../sdk/http-listeners.ts'
+import { addImplicitHeaders } from '../../sdk/http-protocol-rules.ts'
+import { disconnectListeners } from '../../sdk/serve.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
+import { createError, createResetError, runListeners } from './http-errors.ts'
+import { createHttpServer } from './http-server.ts'
+import type { defineSocket } from './http-socket.ts'
+import type { IncomingMessageClass } from './incoming-message.ts'
+import type { ServerResponseClass } from './server-response.ts'
+import type { Listener } from './stream-types.ts'
+
+interface ServerClasses {
+  readonly Socket: ReturnType<typeof defineSocket>
+  readonly IncomingMessage: IncomingMessageClass
+  readonly ServerResponse: ServerResponseClass
+}
+
+const destroyWarning =
+  'On this host, a server cannot close the connection of one request, so the client receives the status 500 instead.'
+
+function parseAddress([first, second]: unknown[]): { port: number; hostname?: string } {
+  const options =
+    typeof first === 'object' && first !== null ? first : { port: first, host: second }
+  const { port, host } = options as Record<string, unknown>
+  if (!Number(port)) {
+    warnAtRunningCode(
+      `listen() received no port, so the simulation uses 3000, whereas Node.js ${Number.isNaN(port) ? 'throws an error' : 'chooses a random one'}. If the code reads PORT, add env: { PORT: '3000' } to the service in lab.ts.`,
+    )
+  }
+  return { port: Number(port) || 3000, ...(typeof host === 'string' && { hostname: host }) }
+}
+
+export function createNodeServer(
+  context: BuiltinModuleContext,
+  { Socket, IncomingMessage, ServerResponse }: ServerClasses,
+  args: unknown[],
+): object {
+  const { sim, instance } = context
+  const { server: base, listeners, listen } = createHttpServer(context, ['request', 'timeout'])
+  const addCallback = (event: string, listener: unknown, isOnce = false): void => {
+    if (typeof listener === 'function')
+      listeners.add({ event, listener: listener as Listener, isOnce })
+  }
+
+  function handleRequest(
+    message: HttpRequestMessage,
+    caller: Caller,
+    localPort: number,
+    respond: (response: ResponseParts) => void,
+  ): void {
+    let closedBy: 'client' | 'server' | null = null
+    const socket = new Socket({ peer: caller.from, localPort }, () => {
+      if (closedBy !== null || response.writableEnded) return
+      closedBy = 'server'
+      if (sim.processes.closeHttpRequest(instance, caller)) return
+      warnAtRunningCode(destroyWarning)
+      respond({ status: 500, headers: new Headers(), content: null })
+    })
+    const request = new IncomingMessage(socket, addImplicitHeaders(message, instance.service.name))
+    request.method = message.method
+    request.url = message.path
+    const response = new ServerResponse(request, (parts) => {
+      if (closedBy !== 'server') respond(parts)
+    })
+    // As in Node.js, a body that the handler has not read is discarded after the response.
+    response.once('finish', () => request.readableFlowing ?? request.resume())
+    Object.assign(socket, { server, _httpMessage: response }).setTimeout(server.timeout)
+    socket.on('timeout', () => {
+      const emitters = [...(request.complete ? [] : [request]), response, listeners]
+      const handled = emitters.map((emitter) => emitter.emit('timeout', socket))
+      if (!handled.includes(true)) socket.destroy()
+    })
+    socket.on('close', () => {
+      if (!response.writableFinished) request.destroy(createResetError('aborted'))
+      response._markClosed()
+    })
+    disconnectListeners.set(caller, () => {
+      closedBy ??= 'client'
+      socket.destroy()
+    })
+    runListeners(context, () => listeners.emit('request', request, response))
+  }
+
+  Object.defineProperty(base, 'timeout', { value: 0, writable: true })
+  const server = Object.assign(base, {
+    timeout: 0,
+    setTimeout(ms: number, listener?: unknown): object {
+      server.timeout = ms
+      addCallback('timeout', listener)
+      return server
+    },
+    listen(...rest: unknown[]): object {
+      if (base.listening) {
+        const message = 'Listen method has been called more than once without closing.'
+        throw createError(Error, 'ERR_SERVER_ALREADY_LISTEN', message)
+      }
+      const address = parseAddress(rest)
+      const handler = new MessageHandler(
+        (message, caller) =>
+          new Promise((respond) => handleRequest(message, caller, address.port, respond)),
+      )
+      instance.meter?.references.contents.set(handler, listeners)
+      addCallback('listening', rest.at(-1), true)
+      listen(handler, address)
+      return server
+    },
+  })
+  if (typeof args[0] === 'object')
+    for (const name of Object.keys(args[0] ?? {}))
+      warnAtRunningCode(`The simulated server ignores its ${name}.`)
+  addCallback('request', args.at(-1))
+  return server
+}

@@ -1,0 +1,74 @@
+/** Selects which of an instance's HTTP servers receives a request. */
+import type { HttpRequestMessage } from '../../../model/trace/http-message-payloads.ts'
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { warnAboutLimit } from '../../engine/limit-warnings.ts'
+import { findHttpCall } from '../../engine/rpc/client-disconnect.ts'
+import type { Headers } from '../globals/headers.ts'
+import type { BodyContent } from '../globals/http-body.ts'
+import type { SdkCallSite } from './call-site.ts'
+
+/** The second argument of an HTTP handler. */
+export interface Caller {
+  readonly from: string
+}
+
+export interface ResponseParts {
+  readonly status: number
+  readonly statusText?: string
+  readonly headers: Headers
+  readonly content: BodyContent | null
+}
+
+/** A handler of `node:http`. It receives messages that a `Request` cannot represent. */
+export class MessageHandler {
+  readonly handle: (message: HttpRequestMessage, caller: Caller) => Promise<ResponseParts>
+
+  constructor(handle: MessageHandler['handle']) {
+    this.handle = handle
+  }
+}
+
+/** A server that listens on a port. The SDK's own `serve` has no port, and so no listener. */
+export interface PortListener {
+  readonly port: number
+  readonly app: object
+  /** The number of requests that have no response yet. */
+  activeCount: number
+}
+
+/** The servers of each instance, oldest first. The last one to close stays in the list. */
+export const portListeners = new WeakMap<ServiceInstance, readonly PortListener[]>()
+
+/** Returns the ports that the URL can mean. `fetch` does not record its scheme. */
+function listRequestedPorts({ port, headers }: HttpRequestMessage): number[] {
+  const explicit = port ?? /:(\d+)$/.exec(String(headers.host))?.[1]
+  return explicit === undefined ? [80, 443] : [Number(explicit)]
+}
+
+/**
+ * A load has no port, so it reaches the main server, which is the one on `PORT` or else the first.
+ * A request for a wrong port reaches it too, because programs of earlier releases depend on that.
+ */
+export function selectListener(
+  site: SdkCallSite,
+  message: HttpRequestMessage,
+  caller: Caller,
+): PortListener | undefined {
+  const { sim, instance } = site
+  const listeners = portListeners.get(instance)
+  if (listeners === undefined) return undefined
+  const requested = listRequestedPorts(message)
+  const match = listeners.find(({ port }) => requested.includes(port))
+  if (match !== undefined) return match
+  const { name, env } = instance.service
+  const main = listeners.find(({ port }) => port === Number(env?.PORT)) ?? listeners[0]!
+  const client = sim.deployment.services.get(caller.from.split('#')[0]!)
+  if (client !== undefined && client.component === undefined) {
+    const call = findHttpCall(instance, caller)
+    warnAboutLimit(
+      call?.from ? { sim, instance: call.from, line: call.line } : site,
+      `${client.name} sent a request to port ${requested[0]}, but ${name} listens on port ${listeners.map(({ port }) => port).join(' and ')}. The simulation delivers it, whereas Node.js fails with ECONNREFUSED. Use http://${name}:${main.port}.`,
+    )
+  }
+  return main
+}

@@ -1,0 +1,42 @@
+/** Connects pino to the run's log, and dotenv to the `env` of its service. */
+import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
+
+/** Replaces pino's writer for file descriptors. */
+const logWriter = `const { warn } = require('orrery:warnings')
+module.exports = class SonicBoom extends require('events') {
+  writable = true
+  constructor({ dest } = {}) {
+    super()
+    if (typeof dest === 'string') warn('A service has no files, so pino writes to the log instead.')
+  }
+  write(text) { return process.stdout.write(text) }
+  flush(done) { if (done) process.nextTick(done) }
+  flushSync() {}
+  end() {}
+}`
+
+const transport = `module.exports = () => {
+  require('orrery:warnings').warn('The simulation ignores the transport of pino, and writes JSON to the log.')
+  return new (require('sonic-boom'))()
+}`
+
+export const replacedPinoSources: Readonly<Record<string, string>> = {
+  'sonic-boom/index.js': logWriter,
+  'pino/lib/transport.js': transport,
+  // Only a transport needs the paths of the callers, and only a file must be flushed at an exit.
+  'pino/lib/caller.js': 'module.exports = () => []',
+  'on-exit-leak-free/index.js': 'module.exports = {}',
+}
+
+const pinoEdits: readonly PackageEdit[] = [
+  ['lib/tools.js', "require('worker_threads')", '{ isMainThread: false }'],
+]
+
+const dotenvEdits: readonly PackageEdit[] = [
+  ['dist/index.cjs', 'require("fs")', 'require("orrery:env-file")'],
+]
+
+/** Returns null for a file of another package. */
+export const patchServiceLibraries = (source: string, id: string): string | null =>
+  applyPackageEdits('pino', pinoEdits, source, id) ??
+  applyPackageEdits('dotenv', dotenvEdits, source, id)
