@@ -9,6 +9,8 @@ const summaryFields = {
   verdict: z.string().max(200),
   /** True if a check failed or the run was aborted. */
   failed: z.boolean(),
+  /** Why checks were not evaluated, or '' if all were. Releases before 0.8.0 omit it. */
+  unevaluated: z.string().max(500).optional(),
 }
 
 /** The time at which a run ended, which is its unique key in the history. */

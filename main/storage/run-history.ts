@@ -15,7 +15,7 @@ import { JsonLinesFile } from './jsonl-file.ts'
 const limits = { entries: 1_000, characters: 2_000_000 }
 
 /** The display fields that are stored with a run. */
-export type RunHistorySummary = Pick<PastRun, 'title' | 'verdict' | 'failed'>
+export type RunHistorySummary = Pick<PastRun, 'title' | 'verdict' | 'failed' | 'unevaluated'>
 
 export class RunHistoryStore {
   readonly #lines: JsonLinesFile<RunHistoryEntry>

@@ -49,6 +49,7 @@ test('a typed suggestion runs in its own scenario', async ({ orrery }) => {
   await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1, { timeout: 60_000 })
   await page.keyboard.insertText("const status = 'committed'; console.log(status) // ")
   await page.keyboard.press('ControlOrMeta+Enter')
+  await bar.getByRole('tab', { name: /^Output \d/ }).click()
   await expect(bar.getByRole('region', { name: 'Output' })).toContainText('committed')
   await bar.getByRole('button', { name: 'Figure', exact: true }).click()
   await expect(caption).toContainText('Your code · Coordinator crash after the decision')

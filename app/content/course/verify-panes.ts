@@ -6,9 +6,9 @@ import {
   labChartsSchema,
 } from '../../analysis/charts/chart-definition.ts'
 import type { ChartRun } from '../../analysis/charts/chart-types.ts'
-import { findNewException } from '../../analysis/compare/edit-effects.ts'
 import { formatCostValue } from '../../analysis/compare/format-cost.ts'
 import { measureQuantity } from '../../analysis/compare/measure-quantity.ts'
+import { findNewHandlerError } from '../../analysis/compare/new-exception.ts'
 import {
   listOutcomeChanges,
   nameChange,
@@ -209,7 +209,7 @@ class PanesVerifier {
   async verifyEdit(edit: NoteEdit, code: LabFileMap): Promise<void> {
     const original = await this.#runner.run(this.#run)
     const edited = await this.#runner.run({ ...this.#run, code })
-    const exception = findNewException(original.trace, edited.trace, undefined, [])
+    const exception = findNewHandlerError(original.trace, edited.trace)
     if (exception) this.found.push(`New exception: ${exception.message}`)
     if (original.result.uncaught.length === 0 && edited.result.uncaught.length > 0)
       throw new Error(`The edited code throws an error: ${edited.result.uncaught[0]!.message}`)

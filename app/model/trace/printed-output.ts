@@ -13,19 +13,20 @@ export interface PrintedOutput {
   readonly count: number
 }
 
-/** Of a longer output, the first lines are kept, and those around the row `event`. */
+/** Null selects all files. Of a long output, the first lines and those around `event` remain. */
 export function collectPrintedOutput(
   trace: TraceReader,
-  files: readonly string[],
+  files: readonly string[] | null,
   { maxLines, event }: { maxLines: number; event: number },
 ): PrintedOutput {
   // A trace row does not say which version of a service recorded it.
-  const names = new Set(files.map((file) => file.replace(/@[\w-]+/, '')))
+  const names = new Set(files?.map((file) => file.replace(/@[\w-]+/, '')))
   const getFile = (row: number) =>
     trace.module(row) ?? `${trace.lane(trace.instance(row)).service}.ts`
   const rows: number[] = []
   for (let row = 1; row <= trace.count; row++)
-    if (trace.kind(row) === EventKind.log && names.has(getFile(row))) rows.push(row)
+    if (trace.kind(row) === EventKind.log && (files === null || names.has(getFile(row))))
+      rows.push(row)
   const quarter = Math.floor(maxLines / 4)
   const end = Math.max(maxLines, rows.findLastIndex((row) => row <= event) + 1 + quarter)
   const kept = [...rows.slice(0, quarter), ...rows.slice(quarter, end).slice(quarter - maxLines)]

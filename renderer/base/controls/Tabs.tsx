@@ -9,6 +9,8 @@ export interface TabItem {
   badge?: ReactNode
   /** Keeps the panel mounted while it is hidden. */
   keep?: boolean
+  /** Unlike `onChange`, this is also called for the selected tab. */
+  onClick?: () => void
 }
 
 /**
@@ -32,7 +34,7 @@ export function Tabs(props: {
       <div className="tabbar">
         <Base.List className="tabs" aria-label={props.label}>
           {props.items.map((item) => (
-            <Base.Tab key={item.id} value={item.id} className="tab">
+            <Base.Tab key={item.id} value={item.id} className="tab" onClick={item.onClick}>
               {item.label}
               {item.badge}
             </Base.Tab>

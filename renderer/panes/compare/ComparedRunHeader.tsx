@@ -2,8 +2,14 @@ import type { RunCostCounter } from '../../../app/analysis/compare/run-costs.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
+import { stripCodeSpans } from '../../base/controls/code-spans.ts'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import {
+  describeUnevaluatedChecks,
+  getRunVerdict,
+  verdictIcons,
+} from '../../workspace/current-run/run-verdict.ts'
 import type { RunDiff } from './compute-comparison.ts'
 import { endComparison } from './end-comparison.ts'
 import { getComparedRunNames } from './run-labels.ts'
@@ -15,6 +21,14 @@ import { getComparedRunNames } from './run-labels.ts'
 export function ComparedRunHeader({ diff, side }: { diff: RunDiff; side: 'a' | 'b' }) {
   const { checks } = diff[side].result
   const failed = checks.filter(isCheckViolated).map(({ name }) => name)
+  const verdict = getRunVerdict(diff[side].result)
+  const findings = [failed.join(', '), describeUnevaluatedChecks(checks)]
+    .filter(Boolean)
+    .join(' · ')
+  const summary =
+    verdict === 'passed'
+      ? t('compare.allChecksPassed')
+      : findings || t('checks.runStatus', { state: verdict })
   const { counts } = diff.costsOf[side]
   const sum = (count: RunCostCounter) =>
     [...(counts.get(count)?.values() ?? [])].reduce((a, b) => a + b, 0)
@@ -28,9 +42,9 @@ export function ComparedRunHeader({ diff, side }: { diff: RunDiff; side: 'a' | '
       <b className="cut">
         {side.toUpperCase()} {getComparedRunNames(diff)[side]}
       </b>
-      <span className={failed.length > 0 ? 'cut failed' : 'cut'}>
-        <Icon name={failed.length > 0 ? 'cross' : 'check'} size={12} />
-        {failed.length > 0 ? <CodeText text={failed.join(', ')} /> : t('compare.allChecksPassed')}
+      <span className={failed.length > 0 ? 'cut failed' : 'cut'} title={stripCodeSpans(summary)}>
+        <Icon name={verdictIcons[verdict]} size={12} />
+        <CodeText text={summary} />
       </span>
       <span className="grow" />
       <span className="num">

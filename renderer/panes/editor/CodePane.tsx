@@ -83,6 +83,8 @@ function OpenCode(
 interface CodeOverlay {
   /** `usual` marks the footnotes and the line at the playhead. */
   readonly getMarks?: (file: string, text: string, usual: EditorLineMark[]) => EditorLineMark[]
+  /** Reserves a column for execution counts. Defaults to true if `getMarks` is given. */
+  readonly hasCounts?: boolean
   readonly inspector?: LineInspector | undefined
 }
 
@@ -132,7 +134,7 @@ function Code(props: CodeOverlay & { state: LabState; contents: LabContents }) {
     const usual = computeEditorLineMarks(file, text, footnotes, executing)
     return getMarks?.(file, text, usual) ?? usual
   }, [file, text, footnotes, executing, getMarks])
-  const hasCounts = getMarks !== undefined
+  const hasCounts = props.hasCounts ?? getMarks !== undefined
   const displayedFile = useMemo(
     () => ({
       // Definition files are the same in all variants, so they share one model.

@@ -9,13 +9,18 @@ import './printed-output.css'
 const maxLines = 200
 
 /** Lists what `files` printed in the displayed run. A long output is cut around the row `event`. */
-export function PrintedOutput({ files, event }: { files: readonly string[]; event: number }) {
+export function PrintedOutput(props: {
+  /** Null selects all files, and each line then names its own. */
+  files: readonly string[] | null
+  event: number
+}) {
+  const { files, event } = props
   const reader = useRun((run) =>
     run.phase === 'done' || run.phase === 'failed' ? run.reader : null,
   )
   const output = useMemo(
     () => reader && collectPrintedOutput(reader, files, { maxLines, event }),
-    [reader, files.join(), event],
+    [reader, files?.join(), event],
   )
   if (!output?.count) return null
   const { lines, count } = output
@@ -43,6 +48,7 @@ export function PrintedOutput({ files, event }: { files: readonly string[]; even
             >
               {formatTime(atMs * 1_000)}
             </button>
+            {files === null && <span>{file}</span>}
             <samp>{text}</samp>
           </li>
         ))}

@@ -24,6 +24,7 @@ export interface EditorLineMark {
     | 'executing'
     | 'ran'
     | 'changed'
+    | 'exception'
     | 'subject'
     | 'step'
     | 'value'

@@ -260,11 +260,11 @@ export function toMonacoDecorations({
       marginClassName: 'mark-changed',
     })
   if (kind === 'count') return []
-  if (kind === 'subject')
+  if (kind === 'subject' || kind === 'exception')
     return toDecorations({
       isWholeLine: true,
-      className: 'mark-subject',
-      marginClassName: 'mark-subject',
+      className: `mark-${kind}`,
+      marginClassName: `mark-${kind}`,
     })
   if (kind === 'step')
     return toDecorations({

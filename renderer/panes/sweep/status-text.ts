@@ -23,7 +23,7 @@ export function formatSweepSummary(mode: SweepMode, result: SweepResult): string
   const runs = schedules + (result.races?.runs ?? 0)
   const head =
     violations === 0
-      ? t('search.allRunsPassed', { runs })
+      ? t(unfinished === null ? 'search.allRunsPassed' : 'search.noVerdict', { runs })
       : t('search.someRunsFailed', { runs, violations })
   const sentences = [error?.code === 'stopped' ? t('search.stoppedAfter', { head }) : head]
   if (mode === 'orders' && pruned > 0) {

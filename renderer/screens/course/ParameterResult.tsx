@@ -6,10 +6,10 @@ import { createRunRequest } from '../../base/store/run-settings.ts'
 import { useStore } from '../../create-store.ts'
 import { resolveLessonRun } from '../../panes/lesson/lesson-sliders.ts'
 import { MarkdownText } from '../../panes/lesson/MarkdownBlocks.tsx'
+import { chooseLeadResult, listExperimentCharts } from '../../panes/result/lead-result.ts'
+import { ResultHeadline } from '../../panes/result/ResultHeadline.tsx'
 import { findCachedRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache, type RunRecord } from '../../workspace/run-history/finished-runs.ts'
-import { chooseLeadResult, listExperimentCharts } from '../read/lead-result.ts'
-import { ResultHeadline } from '../read/ResultHeadline.tsx'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 /** Compares the displayed run with the note's own, after both have ended. */

@@ -1,7 +1,6 @@
 import { t } from '../../base/i18n/translate.ts'
 import { panesStore, type RunView, showRunView } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
-import { CodePane } from '../../panes/editor/CodePane.tsx'
 import { CodeToolbar } from '../../panes/editor/CodeToolbar.tsx'
 import { useOpenSqlCommand } from '../../panes/instruments/data/DataPane.tsx'
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
@@ -9,6 +8,7 @@ import { RunTimeline } from '../../panes/instruments/timeline/Timeline.tsx'
 import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../../workspace/run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../../workspace/run-history/WhatIfMenu.tsx'
+import { CodeAndResult } from './CodeAndResult.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { InteractiveMap } from './InteractiveMap.tsx'
 import { MapFaultMenu } from './MapFaultMenu.tsx'
@@ -82,7 +82,7 @@ export function StandaloneCodeView() {
         <CodeToolbar hasVariantMenu />
       </div>
       <div className="rest">
-        <CodePane />
+        <CodeAndResult />
       </div>
     </div>
   )

@@ -5,7 +5,7 @@ import { PlaybackControls } from '../../panes/instruments/timeline/PlaybackContr
 export function PlaybackAndStatus() {
   return (
     <div className="playback-and-status">
-      <PlaybackControls />
+      <PlaybackControls showsProblem={false} />
       <RunStatusRow />
     </div>
   )

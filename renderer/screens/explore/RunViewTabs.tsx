@@ -11,7 +11,6 @@ import {
   showRunView,
 } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
-import { CodePane } from '../../panes/editor/CodePane.tsx'
 import { CodeToolbar } from '../../panes/editor/CodeToolbar.tsx'
 import { RestoreLayoutButton } from '../../panes/editor/RestoreLayoutButton.tsx'
 import { isFileCompared } from '../../panes/editor/variant-comparison.ts'
@@ -23,6 +22,7 @@ import { RunLogPane } from '../../panes/instruments/log/Log.tsx'
 import { TraceView } from '../../panes/trace/TraceView.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { draftCardFromFailure } from '../study/custom-cards.ts'
+import { CodeAndResult } from './CodeAndResult.tsx'
 import { InteractiveMap } from './InteractiveMap.tsx'
 import { MapOrFigure } from './MapOrFigure.tsx'
 import { SpoilerPlaceholder } from './SpoilerPlaceholder.tsx'
@@ -74,7 +74,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
       {(id) =>
         id === 'code' ? (
           <div className="pictured" data-pictured="code">
-            <CodePane hasFileTabs={hasFileTabs} />
+            <CodeAndResult hasFileTabs={hasFileTabs} isVisible={view === 'code'} />
           </div>
         ) : (
           <RunViewContent id={id as RunView} />

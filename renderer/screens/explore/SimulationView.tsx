@@ -16,6 +16,7 @@ import { SqlConsoleToggle, useOpenSqlCommand } from '../../panes/instruments/dat
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
 import { RunTimeline } from '../../panes/instruments/timeline/Timeline.tsx'
 import { LessonCaptionBar } from '../../panes/lesson/LessonCaptionBar.tsx'
+import { useIsResultPanelOpen } from '../../panes/result/result-panel-store.ts'
 import {
   exitLessonFollowMode,
   lessonFollowModeStore,
@@ -44,6 +45,9 @@ const widePx = 2_500
 
 /** The size at which a figure and its caption are legible without scrolling. */
 const figurePx = { width: 760, height: 510 }
+
+/** In a shorter view, the editor and the result panel take the space of the timeline. */
+const minHeightWithTimelinePx = 780
 
 const sideViews: readonly RunView[] = ['tables', 'checks']
 const tabbedViews = {
@@ -74,16 +78,19 @@ export function SimulationView({
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const showsFigure = useStore(panesStore, (state) => state.showsFigure) && !isChallenge
-  const isTracing = useStore(
-    panesStore,
-    ({ recent, tool }) =>
-      tool === null &&
-      getActiveRunView(recent, [...(panes === 'beside' ? [] : mapViews), ...tabbedViews[panes]]) ===
-        'trace',
+  const activeView = useStore(panesStore, ({ recent, tool }) =>
+    tool === null
+      ? getActiveRunView(recent, [...(panes === 'beside' ? [] : mapViews), ...tabbedViews[panes]])
+      : null,
   )
+  const isTracing = activeView === 'trace'
+  const isEditing = useIsResultPanelOpen() && activeView === 'code' && !isChallenge
+  const needsWholeHeight = isTracing || (isEditing && heightPx < minHeightWithTimelinePx)
   const time = (
     <TimeSection
-      showsTimeline={!isCodeMaximized && (panes === 'all' || (!isTracing && panes !== 'beside'))}
+      showsTimeline={
+        !isCodeMaximized && (panes === 'all' || (!needsWholeHeight && panes !== 'beside'))
+      }
     />
   )
   // A comparison of code or runs also uses the map's space.
@@ -108,7 +115,10 @@ export function SimulationView({
             time={time}
           />
         ) : panes === 'beside' ? (
-          <Columns needsWidePicture={showsFigure || isChallenge} isTracing={isTracing} />
+          <Columns
+            needsWidePicture={showsFigure || isChallenge}
+            needsWholeHeight={needsWholeHeight}
+          />
         ) : (
           <SplitPanes
             id="stage"
@@ -252,10 +262,10 @@ function TwoPanes({ mapViews }: { mapViews: readonly RunView[] }) {
 /** The picture and the timeline are beside the views, which have the whole height. */
 function Columns({
   needsWidePicture,
-  isTracing,
+  needsWholeHeight,
 }: {
   needsWidePicture: boolean
-  isTracing: boolean
+  needsWholeHeight: boolean
 }) {
   const label = t('stage.viewsWidth')
   const id = needsWidePicture ? 'figure-columns' : 'map-columns'
@@ -290,7 +300,7 @@ function Columns({
           label,
           size,
           min: 320,
-          content: createColumn(views, needsWidePicture && !isTracing),
+          content: createColumn(views, needsWidePicture && !needsWholeHeight),
         },
       ]}
     />

@@ -1,7 +1,6 @@
-import { useCallback, useEffect, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo } from 'react'
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
-import { type SplitPaneConfig, SplitPanes } from '../../base/controls/SplitPanes.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { type CodeExcerptTarget, codeTabStore } from '../../base/store/code-tab.ts'
 import { canEditCurrentFile } from '../../base/store/edit-code.ts'
@@ -16,8 +15,9 @@ import { findVariantEdits } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { CodePane } from '../../panes/editor/CodePane.tsx'
 import { CurrentFileMenu } from '../../panes/editor/FileTabs.tsx'
+import { EditorWithResult } from '../../panes/result/ResultPanel.tsx'
+import { type RunFindings, useRunFindings } from '../../panes/result/use-run-findings.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
-import { EditOutcome } from './EditOutcome.tsx'
 import {
   findHighlight,
   locateExcerpt,
@@ -30,8 +30,6 @@ import { showRunOfControls } from './rerun.ts'
 import { SuggestionDiff } from './SuggestionDiff.tsx'
 import { SuggestionHeader } from './SuggestionHeader.tsx'
 import { resolveSuggestedCode } from './suggested-edit.ts'
-import { useEditComparison } from './use-edit-comparison.ts'
-import { type EditRecording, useEditRecording } from './use-edit-recording.ts'
 import './read.css'
 
 /** Shows a suggested change or the editor, above the result of the changed code. */
@@ -60,67 +58,49 @@ function OpenCodeTab({ state }: { state: OpenLabState }) {
     const shown = labStore.get().variant
     if (shown !== variant && shown !== userVariant) void showRunOfControls()
   }, [excerpt, suggestion])
-  const comparison = useEditComparison(state.contents, suggestion?.expected)
   const showsEditor = planned === null || mode !== 'diff'
-  const recording = useEditRecording(state, showsEditor ? comparison : null)
+  const findings = useRunFindings(state, { expected: suggestion?.expected, showsEditor })
   const hasRunEdit = useRun((run) => (run.refused ?? run).spec?.code !== undefined)
-  const hasProblem = useRun((run) => run.refused !== null || run.phase === 'failed') && !comparison
-  const [explained, setExplained] = useState<string | null>(null)
-  const result = useRun((run) => run.result)
   // The caption describes the original lines, and it could give away a prediction.
   const isCovered = useRun(({ cover }) => cover !== null)
   const caption = suggestion || hasRunEdit || isCovered ? undefined : excerpt?.caption
-  useEffect(() => setExplained(null), [result])
-
-  const code = (
-    <div className="code-tab col">
-      {suggestion && planned && mode !== 'editor' && (
-        <>
-          <SuggestionHeader suggestion={suggestion} planned={planned} />
-          <SuggestionDiff planned={planned} context={showsEditor ? 1 : 8} />
-        </>
-      )}
-      {showsEditor && <Editor {...{ state, excerpt, recording, caption }} />}
-    </div>
+  const experiment = suggestion && planned ? { suggestion, code: planned.code } : undefined
+  return (
+    <EditorWithResult findings={findings} experiment={experiment}>
+      <div className="code-tab col">
+        {suggestion && planned && mode !== 'editor' && (
+          <>
+            <SuggestionHeader suggestion={suggestion} planned={planned} />
+            <SuggestionDiff planned={planned} context={showsEditor ? 1 : 8} />
+          </>
+        )}
+        {showsEditor && <Editor {...{ state, excerpt, findings, caption }} />}
+      </div>
+    </EditorWithResult>
   )
-  const panes: SplitPaneConfig[] = [{ id: 'code', label: t('app.code'), min: 80, content: code }]
-  if (hasRunEdit) {
-    const content = (
-      <EditOutcome
-        {...{ state, comparison, recording, explained }}
-        suggestion={suggestion}
-        suggestedCode={planned?.code}
-        onExplain={setExplained}
-      />
-    )
-    const resultPx = Math.max(236, Math.round(innerHeight * 0.32))
-    const size = explained === null ? (hasProblem ? 110 : resultPx) : Math.round(innerHeight * 0.55)
-    panes.push({ id: 'result', label: t('editOutcome.height'), min: 40, size, content })
-  }
-  return <SplitPanes id="edit" orientation="vertical" panes={panes} />
 }
 
 function Editor(props: {
   state: OpenLabState
   excerpt: CodeExcerptTarget | null
-  recording: EditRecording
+  findings: RunFindings
   caption: string | undefined
 }) {
-  const { state, excerpt, recording, caption } = props
-  const { contents } = state
+  const { state, excerpt, findings, caption } = props
+  const { contents, recording, markException } = findings
   const getMarks = useCallback<typeof recording.getMarks>(
     (file, text, usual) => {
       const range = excerpt && findHighlight(contents, excerpt, text)
       if (!range || file !== locateExcerpt(contents, excerpt).file)
-        return recording.getMarks(file, text, usual)
-      const marks = [...recording.getMarks(file, text, [])]
+        return [...recording.getMarks(file, text, usual), ...markException(file, text)]
+      const marks = [...recording.getMarks(file, text, []), ...markException(file, text)]
       // A changed line has its own color.
       for (let line = range.first; line <= range.last; line++)
         if (!marks.some((mark) => mark.kind === 'changed' && mark.line === line))
           marks.push({ line, kind: 'subject' })
       return marks
     },
-    [contents, excerpt, recording.getMarks],
+    [contents, excerpt, recording.getMarks, markException],
   )
   const reset = async () => {
     await resetFileToOrigin()

@@ -6,7 +6,8 @@ import {
 import { t } from '../../base/i18n/translate.ts'
 
 /** Returns the icon for a check's outcome. Only a violated check gets a cross. */
-export function getCheckIcon(check: CheckResult): 'check' | 'cross' | 'minus' {
+export function getCheckIcon(check: CheckResult): 'check' | 'cross' | 'warning' | 'minus' {
+  if (!check.judged) return 'warning'
   if (check.held) return 'check'
   return isCheckViolated(check) ? 'cross' : 'minus'
 }

@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react'
-import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { formatCount } from '../../../app/model/trace/text/format-value.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
@@ -8,8 +7,9 @@ import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { formatEarlyBranchDivergence } from './branch-run.ts'
-import { diffCheckResults, findRootRun, flattenRunTree, formatCheckSummary } from './branch-tree.ts'
+import { diffCheckResults, findRootRun, flattenRunTree } from './branch-tree.ts'
 import { finishedRunCache, type RunRecord } from './finished-runs.ts'
+import { summarizeRunVerdict } from './saved-runs.ts'
 import { showCachedRun, showRootRun } from './select-run.ts'
 import './runs.css'
 
@@ -67,14 +67,13 @@ function BranchButton({
     parent?.result.checks ?? run.result.checks,
   )
   const warning = formatEarlyBranchDivergence(run)
-  const verdict = run.result.error ? t('runs.aborted') : formatCheckSummary(run.result.checks)
-  const failed = run.result.error !== null || run.result.checks.some(isCheckViolated)
+  const { verdict, failed, unevaluated } = summarizeRunVerdict(run)
   const tooltipLines = [
     run.title,
     ...(run.branch ? [t('runs.fromEvent', { event: formatCount(run.branch.event) })] : []),
     ...newlyPassed.map((name) => t('runs.nowPasses', { name })),
     ...newlyFailed.map((name) => t('runs.nowFails', { name })),
-    ...(warning === '' ? [] : [warning]),
+    ...[unevaluated, warning].filter((line) => line !== ''),
   ]
   return (
     <button

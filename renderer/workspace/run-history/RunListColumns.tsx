@@ -8,12 +8,16 @@ interface Props {
   readonly edited?: boolean
   readonly verdict: string
   readonly failed: boolean
+  readonly unevaluated?: string | undefined
   /** The time of the run, or its branch point. */
   readonly when: string
 }
 
 /** The aligned columns that follow a run's title in a list. */
-export function RunListColumns({ variant, edited, verdict, failed, when }: Props) {
+export function RunListColumns({ variant, edited, verdict, failed, unevaluated, when }: Props) {
+  // An earlier release did not record whether an edit left a check unevaluated.
+  const isUnknown = unevaluated === undefined && edited
+  const icon = unevaluated ? 'warning' : isUnknown ? 'minus' : 'check'
   return (
     <>
       <small className="run-variant" title={edited ? t('runs.withEditedCode') : variant}>
@@ -21,8 +25,11 @@ export function RunListColumns({ variant, edited, verdict, failed, when }: Props
         {edited && <Icon name="pencil" size={12} />}
         {edited && <span className="hidden-text">{t('runs.withEditedCode')}</span>}
       </small>
-      <small className={failed ? 'run-verdict failed' : 'run-verdict'} title={verdict}>
-        <Icon name={failed ? 'cross' : 'check'} size={12} />
+      <small
+        className={failed ? 'run-verdict failed' : 'run-verdict'}
+        title={unevaluated ? `${verdict}\n${unevaluated}` : verdict}
+      >
+        <Icon name={failed ? 'cross' : icon} size={12} />
         <span className="cut">{verdict}</span>
       </small>
       <small className="run-when cut num" title={when}>

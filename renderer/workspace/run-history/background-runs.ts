@@ -12,6 +12,9 @@ export const backgroundRunStore = new RunStore({
   frames: taskScheduler,
 })
 
+/** Several panes can wait for the same run. */
+let pending: { key: string; record: Promise<RunRecord | null> } | null = null
+
 /**
  * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
  * request supersedes it.
@@ -19,7 +22,15 @@ export const backgroundRunStore = new RunStore({
 export function getOrExecuteRun(
   spec: ApiParams<'startRun'>,
 ): RunRecord | Promise<RunRecord | null> {
-  return findCachedRun(spec) ?? executeRun(spec)
+  const cached = findCachedRun(spec)
+  if (cached) return cached
+  const key = getRunCacheKey(spec)
+  if (pending?.key === key) return pending.record
+  const record = executeRun(spec).finally(() => {
+    if (pending?.record === record) pending = null
+  })
+  pending = { key, record }
+  return record
 }
 
 export function findCachedRun(spec: ApiParams<'startRun'>): RunRecord | undefined {

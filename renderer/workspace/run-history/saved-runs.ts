@@ -2,9 +2,11 @@
 
 import type { PastRun } from '../../../app/contract/run-history.ts'
 import { isCheckViolated, isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
+import { stripCodeSpans } from '../../base/controls/code-spans.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
+import { describeUnevaluatedChecks, getRunVerdict } from '../current-run/run-verdict.ts'
 import { openReplay } from '../replay/replay-verification-store.ts'
 import { formatCheckSummary } from './branch-tree.ts'
 import type { RunRecord } from './finished-runs.ts'
@@ -15,10 +17,14 @@ const topic = 'history'
 export function summarizeRunVerdict({ result }: Pick<RunRecord, 'result'>): {
   verdict: string
   failed: boolean
+  unevaluated: string
 } {
   const { checks, error } = result
+  const summary = formatCheckSummary(checks)
+  const ended = error === null ? summary : t('runs.withUnhandledError', { summary })
   return {
-    verdict: error === null ? formatCheckSummary(checks) : t('runs.aborted'),
+    verdict: getRunVerdict(result) === 'aborted' ? t('runs.aborted') : ended,
+    unevaluated: stripCodeSpans(describeUnevaluatedChecks(checks)).slice(0, 500),
     failed: error !== null || checks.some(isCheckViolated),
   }
 }

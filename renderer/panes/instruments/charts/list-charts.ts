@@ -218,6 +218,20 @@ function listStateSources(run: ChartRun): ChartSource[] {
     .map(([name]) => ({ state: `=${name}` }))
 }
 
+/** Selects the charts of the metrics that a service reports in `run`, but not in the original. */
+export function selectAddedMetricCharts(
+  charts: readonly ChartDefinition[],
+  run: ChartRun,
+  original: readonly MetricSeries[],
+): ChartDefinition[] {
+  const known = new Set(original.map(({ name }) => name))
+  const isOfService = (series: MetricSeries): boolean =>
+    run.trace.lanes.some(({ kind, service }) => kind === 'service' && service === getOwner(series))
+  return run.series
+    .filter((one) => one.kind !== 'latency' && !known.has(one.name) && isOfService(one))
+    .flatMap(({ kind, name }) => charts.find(({ id }) => id === `${kind}:${name}`) ?? [])
+}
+
 /** Finds a chart by its ID, title, or metric, or by the topic that a lesson names. */
 export function findChart(
   charts: readonly ChartDefinition[],

@@ -2,6 +2,7 @@
 
 import { useContext, useMemo, useState } from 'react'
 import type { Chart } from '../../../../app/analysis/charts/build-chart.ts'
+import { buildChart } from '../../../../app/analysis/charts/build-chart.ts'
 import type {
   ChartDefinition,
   LabCharts,
@@ -9,16 +10,23 @@ import type {
 import type { ChartRun, TimeRangeMs } from '../../../../app/analysis/charts/chart-types.ts'
 import type { LabContents } from '../../../../app/contract/api.ts'
 import { labStore } from '../../../base/store/lab.ts'
+import { userVariant } from '../../../base/store/variant-files.ts'
 import { useStore } from '../../../create-store.ts'
 import type { FinishedRun } from '../../../workspace/current-run/run-state.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { finishedRunCache } from '../../../workspace/run-history/finished-runs.ts'
 import { showCachedRun } from '../../../workspace/run-history/select-run.ts'
+import { useOriginalRun } from '../../../workspace/run-history/use-original-run.ts'
 import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
 import { type ChartChoice, ChartChoiceContext } from './chart-choice.ts'
 import { type FaultSpan, listFaultSpans } from './fault-spans.ts'
-import { buildOpeningCharts, findChart, listMetricCharts } from './list-charts.ts'
+import {
+  buildOpeningCharts,
+  findChart,
+  listMetricCharts,
+  selectAddedMetricCharts,
+} from './list-charts.ts'
 import { type Overlay, useOverlay } from './use-overlay.ts'
 
 /** `tests/labs/runs.test.ts` validates these files. */
@@ -26,6 +34,9 @@ const chartFiles = import.meta.glob<LabCharts>('../../../../patterns/*/charts.js
   eager: true,
   import: 'default',
 })
+
+/** A metric whose name contains an ID would otherwise push the lab's charts far down. */
+const maxAddedCharts = 3
 
 /** What the charts of one pane have in common. */
 export interface ChartScene {
@@ -108,6 +119,7 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
     () => [toChartRun(store.state, coveredRow), ...(overlay.run ? [toChartRun(overlay.run)] : [])],
     [store, series, result, coveredRow, overlay.run?.result],
   )
+  const { original } = useOriginalRun(result && spec?.variant === userVariant ? spec : null)
   const declared = contents?.summary.description?.charts
   const isChallenge = contents?.challenge !== undefined
   const charts = useMemo(() => {
@@ -125,10 +137,20 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
       requestedName === undefined
         ? undefined
         : findChart([...(ofNote ?? []), ...all], requestedName)
-    const opening = buildOpeningCharts(runs, ofNote ?? chosen, ofNote ? [] : defaults, requested)
+    const usual = buildOpeningCharts(runs, ofNote ?? chosen, ofNote ? [] : defaults, requested)
+    const added = original ? selectAddedMetricCharts(defaults, runs[0]!, original.series) : []
+    const leading = [
+      ...new Set([...(requested ? [requested] : []), ...added.slice(0, maxAddedCharts)]),
+    ]
+    const opening = [
+      ...leading.map(
+        (one) => usual.find(({ definition }) => definition === one) ?? buildChart(one, runs),
+      ),
+      ...usual.filter(({ definition }) => !leading.includes(definition)),
+    ]
     const others = all.filter((one) => !opening.some(({ definition }) => definition === one))
     return { opening, others, requested }
-  }, [runs, file, declared, isChallenge, requestedName, choice])
+  }, [runs, file, declared, isChallenge, requestedName, choice, original])
   const faults = useMemo(() => runs.map(listFaultSpans), [runs])
   const endMs = Math.max(useRun(getRunEndUs) / 1_000, runs[1]?.endMs ?? 0)
   const subject = [spec?.lab, spec?.scenario, endMs].join()

@@ -11,6 +11,7 @@ import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { describeCheckOutcome, getCheckIcon } from '../../../workspace/current-run/check-labels.ts'
+import { listUnevaluatedChecks } from '../../../workspace/current-run/run-verdict.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../../workspace/run-history/branch-tree.ts'
 import { showFailure } from '../../story/chosen-failure.ts'
@@ -43,7 +44,8 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
     )
   }
   const failed = result.checks.filter(isCheckViolated)
-  const others = result.checks.filter((check) => !isCheckViolated(check))
+  const unevaluated = listUnevaluatedChecks(result.checks)
+  const others = result.checks.filter((check) => check.judged && !isCheckViolated(check))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
@@ -56,9 +58,11 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
       {failed.length > 0 && isRealTimeHost(result.host) && (
         <p className="measured-checks">{t('checks.realTimeWarning')}</p>
       )}
-
+      {unevaluated.length > 0 && (
+        <p className="measured-checks">{t('checks.unevaluated', { count: unevaluated.length })}</p>
+      )}
       <ul className="checks">
-        {[...failed, ...others].map((check) => (
+        {[...failed, ...unevaluated, ...others].map((check) => (
           <CheckItem
             key={check.name}
             check={check}

@@ -3,8 +3,14 @@ import { stripCodeSpans } from '../../../base/controls/code-spans.ts'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { locateFailedChecks } from '../../../workspace/current-run/locate-failed-checks.ts'
-import type { RunState } from '../../../workspace/current-run/run-state.ts'
+import {
+  describeUnevaluatedChecks,
+  getRunStatus,
+  listUnevaluatedChecks,
+  verdictIcons,
+} from '../../../workspace/current-run/run-verdict.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
+import { useRunProblem } from '../../../workspace/run-history/use-run-problem.ts'
 import { useChosenFailure } from '../../story/chosen-failure.ts'
 import './run-status-row.css'
 
@@ -27,12 +33,24 @@ export function RunStatusRow() {
     // If several checks fail at the same event, the lab lists the most important one first.
     return failures.find(({ row }) => row === latest?.row)
   })
-  const state = useRun(getStateWithoutFailure)
-  if (failure === undefined) {
+  const state = useRun(getRunStatus)
+  const problem = useRunProblem()
+  const unevaluated = stripCodeSpans(describeUnevaluatedChecks(checks ?? []))
+  const error = stripCodeSpans(problem?.message ?? '')
+  if (failure === undefined || state === 'refused' || state === 'aborted') {
+    const isVerdict = state !== 'running' && state !== 'covered'
+    const summary = state === 'unevaluated' ? unevaluated : t('checks.runStatus', { state })
     return (
-      <div className="run-status">
-        {state === 'passed' && <Icon name="check" size={14} />}
-        <p>{t('checks.runStatus', { state })}</p>
+      <div className="run-status" data-state={state}>
+        {isVerdict && <Icon name={state === 'refused' ? 'cross' : verdictIcons[state]} size={14} />}
+        <p title={`${summary}\n${error}`.trim()}>
+          {summary}{' '}
+          {problem && (
+            <span className="failed" role="status">
+              {error}
+            </span>
+          )}
+        </p>
       </div>
     )
   }
@@ -46,19 +64,25 @@ export function RunStatusRow() {
   return (
     <div className="run-status" data-failed="true">
       <Icon name="cross" size={14} />
-      <p title={`${heading}\n${message}`}>
-        <b>{heading}</b> {message}
+      <p title={[heading, message, error, unevaluated].filter(Boolean).join('\n')}>
+        <b>{heading}</b> {message}{' '}
+        {problem && (
+          <span className="failed" role="status">
+            {error}
+          </span>
+        )}
       </p>
+      {unevaluated && (
+        <span title={unevaluated}>
+          {t('runs.verdictCount', {
+            count: listUnevaluatedChecks(checks ?? []).length,
+            word: 'not judged',
+          })}
+        </span>
+      )}
       <button type="button" className="link" onClick={goToViolation}>
         {t('checks.goToViolation')}
       </button>
     </div>
   )
-}
-
-function getStateWithoutFailure({ phase, cover, result }: RunState) {
-  if (cover !== null) return cover.isRevealing ? 'running' : 'covered'
-  if (phase === 'starting' || phase === 'running') return 'running'
-  if (phase === 'failed' || result?.truncated) return 'incomplete'
-  return (result?.checks.length ?? 0) > 0 ? 'passed' : 'unchecked'
 }

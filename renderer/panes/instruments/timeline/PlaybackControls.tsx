@@ -13,18 +13,15 @@ import { stripCodeSpans } from '../../../base/controls/code-spans.ts'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../../../base/controls/Menu.tsx'
 import { t } from '../../../base/i18n/translate.ts'
-import { labStore } from '../../../base/store/lab.ts'
-import { getRunCacheKey } from '../../../base/store/run-settings.ts'
 import { showRunView } from '../../../base/store/visible-panes.ts'
-import { useStore } from '../../../create-store.ts'
 import {
   formatPlaybackSpeed,
   playbackSpeeds,
   stepPlaybackSpeed,
 } from '../../../workspace/current-run/playback.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
+import { useRunProblem } from '../../../workspace/run-history/use-run-problem.ts'
 import { MeasuredOnMachineLabel } from '../../../workspace/run-settings/ExecutionHostMenu.tsx'
-import { getNextRunRequest } from '../../../workspace/run-settings/start-and-stop-run.ts'
 
 /** The navigation buttons from left to right. Each ID is the command with the same effect. */
 const getNavigationButtons = () =>
@@ -39,7 +36,7 @@ const getNavigationButtons = () =>
   ] as const
 
 /** The playback buttons and the cursor position. */
-export function PlaybackControls() {
+export function PlaybackControls({ showsProblem = true }: { showsProblem?: boolean }) {
   const store = useRunStore()
   const playing = useRun((run) => run.playing)
   const empty = useRun((run) => run.rows === 0)
@@ -77,7 +74,7 @@ export function PlaybackControls() {
         />
       ))}
       <SpeedMenu />
-      <Readout />
+      <Readout showsProblem={showsProblem} />
     </ControlToolbar>
   )
 }
@@ -118,7 +115,7 @@ function SpeedMenu() {
 }
 
 /** Shows the cursor's time and event, and announces the run's status to screen readers. */
-function Readout() {
+function Readout({ showsProblem }: { showsProblem: boolean }) {
   const nowUs = useRun((run) => run.nowUs)
   const row = useRun((run) => run.cursorRow)
   const rows = useRun((run) => run.rows)
@@ -126,7 +123,7 @@ function Readout() {
   const isCovered = useRun(({ cover }) => cover !== null)
   return (
     <span className="readout">
-      <RunStatus />
+      <RunStatus showsProblem={showsProblem} />
       {rows > 0 && (
         <>
           <span>
@@ -149,24 +146,17 @@ function Readout() {
 }
 
 /** Reports whether the run is starting, running, finished, or failed. */
-function RunStatus() {
+function RunStatus({ showsProblem }: { showsProblem: boolean }) {
   const phase = useRun((run) => run.phase)
   const stage = useRun((run) => run.progress?.phase)
-  const refused = useRun((run) => run.refused)
-  // A failed import is outdated once the code changes, such as when the user adds the module.
-  const isOutdated = useStore(labStore, () => {
-    if (refused?.problem.code !== 'import') return false
-    const next = getNextRunRequest()
-    return next !== null && getRunCacheKey(next) !== getRunCacheKey(refused.spec)
-  })
-  const failure = useRun((run) => run.problem)
-  const problem = phase === 'failed' ? failure : isOutdated ? null : (refused?.problem ?? null)
+  const problem = useRunProblem()
   useEffect(() => {
     if (problem?.remedy) showRunView('checks')
   }, [problem])
   const stall = useRun((run) => run.stallMessage)
   const rows = useRun((run) => run.rows)
   if (problem !== null) {
+    if (!showsProblem) return null
     return (
       <span className="failed cut" role="status" title={stripCodeSpans(problem.message)}>
         <CodeText text={problem.message} />

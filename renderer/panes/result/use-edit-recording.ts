@@ -7,10 +7,11 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { resultOperand } from '../../../app/model/protocol/step-recording.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
-import { listChangedLines as listEditedLines } from '../../panes/editor/changed-lines.ts'
-import type { EditorLineMark } from '../../panes/editor/decorations.ts'
-import { markExecutionCounts } from '../../panes/editor/recorded-values.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
 import { useStepping } from '../../workspace/stepping/stepping-store.ts'
+import { listChangedLines as listEditedLines } from '../editor/changed-lines.ts'
+import type { EditorLineMark } from '../editor/decorations.ts'
+import { markExecutionCounts } from '../editor/recorded-values.ts'
 import type { EditComparison } from './use-edit-comparison.ts'
 
 export interface EditRecording {
@@ -40,10 +41,12 @@ function markCondition(
 export function useEditRecording(
   { contents, file }: OpenLabState,
   comparison: EditComparison | null,
+  isNeeded: boolean,
 ): EditRecording {
-  const { recording } = useStepping(comparison !== null)
-  const run = comparison === null ? undefined : recording?.run
-  const steps = run?.steps.trace === comparison?.edited.indexes.trace ? run?.steps : undefined
+  const { recording } = useStepping(isNeeded)
+  const trace = useRun(({ reader }) => reader)
+  const run = isNeeded ? recording?.run : undefined
+  const steps = run?.steps.trace === trace ? run.steps : undefined
   const original = comparison && contents.variants[comparison.original.spec.variant]
   const changed = useMemo(
     () => (steps && original ? listChangedLines(steps, original) : []),

@@ -7,11 +7,7 @@ import {
   nameChange,
   type OutcomeChanges,
 } from '../../../app/analysis/compare/outcome-changes.ts'
-import type { LabContents } from '../../../app/contract/api.ts'
-import { getRunOrigin } from '../../base/store/run-code.ts'
-import { createRunRequest } from '../../base/store/run-settings.ts'
 import { useStore } from '../../create-store.ts'
-import { findCachedRun, getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache, type RunRecord } from '../../workspace/run-history/finished-runs.ts'
 
 export interface EditComparison extends OutcomeChanges {
@@ -26,18 +22,11 @@ export interface EditComparison extends OutcomeChanges {
  * changes come first.
  */
 export function useEditComparison(
-  contents: LabContents,
+  original: RunRecord | undefined,
   expected?: readonly string[],
 ): EditComparison | null {
   const { runs, displayedId } = useStore(finishedRunCache.store, (state) => state)
-  const edited = runs.find(({ id, spec }) => id === displayedId && spec.code && !spec.exercise)
-  const request = useMemo(() => {
-    if (edited === undefined) return undefined
-    const settings = { withoutScenarioFaults: false, ...edited.spec }
-    return createRunRequest(settings.lab, getRunOrigin(edited.spec), settings)
-  }, [contents, edited])
-  useEffect(() => void (request && getOrExecuteRun(request)), [request])
-  const original = request && findCachedRun(request)
+  const edited = runs.find(({ id }) => id === displayedId)
   useEffect(() => {
     // The figures of edited code omit the written captions and labels, which still apply here.
     if (original && edited && original.result.fingerprint === edited.result.fingerprint)

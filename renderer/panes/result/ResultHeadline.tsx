@@ -8,7 +8,7 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import type { RunRecord } from '../../workspace/run-history/finished-runs.ts'
 import { formatQuantity, type LeadResult } from './lead-result.ts'
-import './edit-outcome.css'
+import './result.css'
 
 /** Names a quantity or a check, and shows it before and after a change. */
 export function ResultHeadline({ lead, original }: { lead: LeadResult; original: RunRecord }) {

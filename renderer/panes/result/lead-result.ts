@@ -16,14 +16,14 @@ import type { LabContents } from '../../../app/contract/api.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
-import type { ChartChoice } from '../../panes/instruments/charts/chart-choice.ts'
+import { formatMetricLabel } from '../../workspace/current-run/metric-labels.ts'
+import type { RunRecord } from '../../workspace/run-history/finished-runs.ts'
+import type { ChartChoice } from '../instruments/charts/chart-choice.ts'
 import {
   findLabCharts,
   resolveNoteCharts,
   toChartRun,
-} from '../../panes/instruments/charts/use-run-charts.ts'
-import { formatMetricLabel } from '../../workspace/current-run/metric-labels.ts'
-import type { RunRecord } from '../../workspace/run-history/finished-runs.ts'
+} from '../instruments/charts/use-run-charts.ts'
 
 export type LeadResult = { readonly name: string; readonly chart: string | undefined } & (
   | { readonly quantity: Quantity }

@@ -1,0 +1,114 @@
+import { useEffect } from 'react'
+import {
+  isCheckViolated,
+  isRealTimeHost,
+  type RunResult,
+} from '../../../app/model/protocol/run-types.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { CodeText } from '../../base/controls/CodeText.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { windowViewStore } from '../../base/store/window-view.ts'
+import { useStore } from '../../create-store.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { startRunWithSettings } from '../../workspace/run-settings/start-and-stop-run.ts'
+import type { ScenarioTrial } from './other-scenarios-store.ts'
+import {
+  otherScenariosStore,
+  stopOtherScenarios,
+  tryOtherScenarios,
+} from './other-scenarios-store.ts'
+import { hasRunOwnCode } from './result-panel-store.ts'
+import type { RunFindings } from './use-run-findings.ts'
+
+/** The scenarios start by themselves if they are likely to have at most this many events in all. */
+const maxAutomaticEvents = 60_000
+/** The recording of the displayed run comes first. */
+const automaticDelayMs = 800
+
+/** An edit can pass one scenario and break another, so this tries the rest and reports them. */
+export function OtherScenarios(props: {
+  findings: RunFindings
+  result: RunResult
+  isOutdated: boolean
+}) {
+  const { findings, result, isOutdated } = props
+  const { contents, comparison, isPending } = findings
+  const request = useRun((run) => (hasRunOwnCode(run) ? run.runRequest : null))
+  const state = useStore(otherScenariosStore, (all) => all)
+  const scenarios = (contents.summary.description?.scenarios ?? []).filter(
+    ({ id }) => id !== result.scenario,
+  )
+  const hasNewFailure = (comparison ?? result).checks.some(isCheckViolated) || result.error !== null
+  const isOffered =
+    request !== null &&
+    scenarios.length > 0 &&
+    !isPending &&
+    !hasNewFailure &&
+    !isRealTimeHost(result.host)
+  const isAutomatic =
+    isOffered && comparison !== null && result.events * scenarios.length <= maxAutomaticEvents
+  const start = (): void => void (request && tryOtherScenarios(request, scenarios))
+  useEffect(() => {
+    const timer = isAutomatic && !isOutdated ? setTimeout(start, automaticDelayMs) : undefined
+    return () => {
+      clearTimeout(timer)
+      stopOtherScenarios()
+    }
+  }, [request, isAutomatic, isOutdated])
+  if (!isOffered) return null
+
+  const trials = state.request === request ? state.trials : []
+  const isRunning = state.request === request && state.isRunning
+  const broken = trials.filter(({ problem }) => problem?.isNew)
+  const known = trials.filter(({ problem }) => problem?.isNew === false).length
+  const count = scenarios.length
+  return (
+    <>
+      {broken.map((trial) => (
+        <TrialRow key={trial.request.scenario} {...trial} />
+      ))}
+      {isRunning && (
+        <p className="result-row">
+          <span className="grow dim">
+            {t('result.trying', { index: trials.length + 1, count })}
+          </span>
+          <Button weight="quiet" onClick={stopOtherScenarios}>
+            {t('own.cancel')}
+          </Button>
+        </p>
+      )}
+      {!isRunning && trials.length < count && !isOutdated && (
+        <p className="result-row">
+          <Button weight="quiet" onClick={start}>
+            {t('result.tryOthers', { count })}
+          </Button>
+        </p>
+      )}
+      {trials.length === count && broken.length === 0 && (
+        <p className="result-row">
+          <span className="grow">
+            {t(known === 0 ? 'result.othersPass' : 'result.othersAsBefore', { count, known })}
+          </span>
+          <Button weight="quiet" onClick={() => windowViewStore.set({ dialog: 'search' })}>
+            {t('result.search')}
+          </Button>
+        </p>
+      )}
+    </>
+  )
+}
+
+function TrialRow({ title, request, problem }: ScenarioTrial) {
+  if (problem === null) return null
+  return (
+    <p className="result-row" data-failed={problem.kind !== 'unevaluated' || undefined}>
+      <span className="grow">
+        <b>{t('result.inScenario', { kind: problem.kind, scenario: title })}</b>{' '}
+        <CodeText text={problem.text} />
+      </span>
+      <Button weight="quiet" onClick={() => startRunWithSettings(request)}>
+        {t('result.showRun')}
+      </Button>
+    </p>
+  )
+}

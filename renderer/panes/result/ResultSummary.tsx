@@ -1,0 +1,120 @@
+import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
+import type { NewException } from '../../../app/analysis/compare/new-exception.ts'
+import type { RunResult } from '../../../app/model/protocol/run-types.ts'
+import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
+import { formatShortcut } from '../../base/commands/command-registry.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { CodeText } from '../../base/controls/CodeText.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { findOpenLabScenario } from '../../base/store/lab.ts'
+import { useStore } from '../../create-store.ts'
+import type { RunStatus } from '../../workspace/current-run/run-verdict.ts'
+import {
+  getRunStatus,
+  listUnevaluatedChecks,
+  verdictIcons,
+} from '../../workspace/current-run/run-verdict.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { openInTrace } from '../../workspace/stepping/stepping-store.ts'
+import { CheckFindings } from './CheckFindings.tsx'
+import { EditChanges, type Experiment, isSuggestedCode } from './EditChanges.tsx'
+import { OtherScenarios } from './OtherScenarios.tsx'
+import { otherScenariosStore } from './other-scenarios-store.ts'
+import type { RunFindings } from './use-run-findings.ts'
+
+const maxRequestGroups = 3
+
+/** The Result tab: the verdict, what went wrong, and what the edit changed. */
+export function ResultSummary(props: {
+  findings: RunFindings
+  experiment: Experiment | undefined
+  isOutdated: boolean
+}) {
+  const { findings, experiment, isOutdated } = props
+  const { comparison, exception, failedRequests } = findings
+  const status = useRun(getRunStatus)
+  const result = useRun((run) => (run.isWaiting || run.refused ? null : run.result))
+  const isSuggested = comparison !== null && isSuggestedCode(findings, experiment)
+  const changes = comparison && <EditChanges {...{ findings, comparison, experiment }} />
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
+    <section className="edit-outcome" aria-label={t('editOutcome.title')} tabIndex={0}>
+      <p className="result-verdict" data-status={status} aria-live="polite">
+        {isOutdated ? <Icon name="clock" size={14} /> : <VerdictIcon findings={findings} />}
+        <span>{describeVerdict(status, result)}</span>
+      </p>
+      {/* A suggestion leads with the quantity that its question asks about. */}
+      {isSuggested && changes}
+      {exception && <Exception {...exception} />}
+      {failedRequests.slice(0, maxRequestGroups).map((group) => (
+        <FailedRequests key={group.firstRow} {...group} />
+      ))}
+      {result && status !== 'aborted' && status !== 'refused' && (
+        <>
+          <CheckFindings checks={result.checks} original={comparison?.original.result.checks} />
+          {!isSuggested && <OtherScenarios {...{ findings, result, isOutdated }} />}
+        </>
+      )}
+      {findings.isPending && <p className="dim">{t('result.comparing')}</p>}
+      {!isSuggested && changes}
+    </section>
+  )
+}
+
+function describeVerdict(status: RunStatus, result: RunResult | null): string {
+  if (result === null || status === 'refused')
+    return status === 'unchecked'
+      ? t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })
+      : t('checks.runStatus', { state: status })
+  const { checks, scenario } = result
+  const counted =
+    status === 'failed' ? checks.filter(isCheckViolated) : listUnevaluatedChecks(checks)
+  const title = findOpenLabScenario(scenario)?.title ?? scenario
+  return t('result.verdict', { status, count: counted.length, scenario: title })
+}
+
+/** Checks can pass because no request succeeded, so a new error withholds the check mark. */
+export function VerdictIcon({ findings }: { findings: RunFindings }) {
+  const status = useRun(getRunStatus)
+  const request = useRun((run) => run.runRequest)
+  const failsElsewhere = useStore(
+    otherScenariosStore,
+    (state) => state.request === request && state.trials.some(({ problem }) => problem?.isNew),
+  )
+  if (status === 'running' || status === 'covered') return null
+  if (status === 'passed' && findings.isPending) return <Icon name="clock" size={14} />
+  const hasErrors = findings.exception || findings.failedRequests.length > 0 || failsElsewhere
+  const icon = status === 'refused' ? 'cross' : verdictIcons[status]
+  return <Icon name={status === 'passed' && hasErrors ? 'warning' : icon} size={14} />
+}
+
+function Exception({ message, file, line, count, cause }: NewException) {
+  return (
+    <p className="edit-exception">
+      {file && line ? (
+        <button type="button" onClick={() => revealSourceLocation({ file, line }, true)}>
+          {file}:{line}
+        </button>
+      ) : null}{' '}
+      <CodeText text={message.replace(`${file}, line ${line}: `, '')} />{' '}
+      {count > 1 && <small>{t('result.times', { count })}</small>}
+      {cause && <span className="result-cause">{t('result.brokerReason', { cause })}</span>}
+    </p>
+  )
+}
+
+function FailedRequests({ name, status, count, firstRow }: FailedRequestGroup) {
+  const key = typeof status === 'number' ? 'result.requestsWithStatus' : 'result.failedRequests'
+  return (
+    <p className="result-row">
+      <span className="grow">
+        <CodeText text={t(key, { name, count, status: String(status) })} />
+      </span>
+      <Button weight="quiet" onClick={() => openInTrace(firstRow)}>
+        {t('result.showFirst')}
+      </Button>
+    </p>
+  )
+}

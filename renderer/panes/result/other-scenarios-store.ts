@@ -1,0 +1,105 @@
+/** Runs the code of the displayed run in the lab's other scenarios, one at a time. */
+
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
+import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import type { ScenarioDescription } from '../../base/store/run-settings.ts'
+import { createStore } from '../../create-store.ts'
+import { taskScheduler } from '../../workspace/current-run/frame-scheduler.ts'
+import { RunStore } from '../../workspace/current-run/run-store.ts'
+import { listUnevaluatedChecks } from '../../workspace/current-run/run-verdict.ts'
+import { getOriginalRequest } from '../../workspace/run-history/use-original-run.ts'
+
+type RunRequest = ApiParams<'startRun'>
+
+export interface ScenarioTrial {
+  readonly title: string
+  readonly request: RunRequest
+  /** Null if the run passed. A problem is not new if the original code has it too. */
+  readonly problem: (TrialProblem & { readonly isNew: boolean }) | null
+}
+
+interface TrialProblem {
+  readonly id: string
+  readonly kind: 'failed' | 'unevaluated' | 'error'
+  readonly text: string
+}
+
+export const otherScenariosStore = createStore<{
+  /** The request whose code is tried. */
+  request: RunRequest | null
+  trials: readonly ScenarioTrial[]
+  isRunning: boolean
+}>({ request: null, trials: [], isRunning: false })
+
+/** With their own store, these runs stop no other run and do not appear in the list of runs. */
+const trialRuns = new RunStore({ client: getRpcClient, frames: taskScheduler })
+
+/** Returns null if the run was stopped. */
+async function listProblems(request: RunRequest): Promise<TrialProblem[] | null> {
+  trialRuns.clear()
+  const outcome = await trialRuns.start({ ...request, history: false }).ended
+  if (outcome.status === 'superseded') return null
+  const { checks, error } =
+    outcome.status === 'finished' ? outcome.result : { checks: [], error: outcome.problem }
+  const problems: TrialProblem[] = []
+  if (error) problems.push({ id: error.code, kind: 'error', text: error.message })
+  for (const { name, id = name } of checks.filter(isCheckViolated))
+    problems.push({ id, kind: 'failed', text: toSentence(name) })
+  for (const { name, id = name, witness } of listUnevaluatedChecks(checks))
+    problems.push({
+      id,
+      kind: 'unevaluated',
+      text: `${toSentence(name)} ${witness?.because ?? ''}`,
+    })
+  return problems
+}
+
+/** Uses the scenario's own seed, parameters, and faults. Returns null if the trial was stopped. */
+async function tryScenario(
+  source: RunRequest,
+  { id, seed, title }: ScenarioDescription,
+): Promise<ScenarioTrial | null> {
+  const request = {
+    ...source,
+    scenario: id,
+    seed,
+    knobs: {},
+    faults: [],
+    withoutScenarioFaults: false,
+  }
+  const problems = await listProblems(request)
+  if (problems === null) return null
+  if (problems[0] === undefined) return { title, request, problem: null }
+  // Many scenarios exist to show a failure, which the edit has not caused.
+  const original = getOriginalRequest(request)
+  const known = original ? await listProblems(original) : []
+  if (known === null) return null
+  const added = problems.find(
+    (problem) => !known.some((other) => other.id === problem.id && other.kind === problem.kind),
+  )
+  return { title, request, problem: { ...(added ?? problems[0]), isNew: added !== undefined } }
+}
+
+/** Continues after the scenarios that have already been tried for this request. */
+export async function tryOtherScenarios(
+  request: RunRequest,
+  scenarios: readonly ScenarioDescription[],
+): Promise<void> {
+  const state = otherScenariosStore.get()
+  let trials = state.request === request ? state.trials : []
+  otherScenariosStore.set({ request, trials, isRunning: true })
+  for (const scenario of scenarios.slice(trials.length)) {
+    const trial = await tryScenario(request, scenario)
+    if (trial === null) return
+    trials = [...trials, trial]
+    otherScenariosStore.set({ trials })
+  }
+  stopOtherScenarios()
+}
+
+export function stopOtherScenarios(): void {
+  trialRuns.clear()
+  otherScenariosStore.set({ isRunning: false })
+}

@@ -1,0 +1,31 @@
+/** Holds the state of the panel under the editor, which all layouts share. */
+
+import { createStore, useStore } from '../../create-store.ts'
+import type { RunState } from '../../workspace/current-run/run-state.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+
+export const resultTabs = ['result', 'output'] as const
+export type ResultTab = (typeof resultTabs)[number]
+
+export const resultPanelStore = createStore<{
+  tab: ResultTab
+  /** Null until the user chooses. The panel is then open for a run of the user's code. */
+  isOpen: boolean | null
+  /** The name of the check whose history is open. */
+  explained: string | null
+}>({ tab: 'result', isOpen: null, explained: null })
+
+export function showResultTab(tab: ResultTab): void {
+  resultPanelStore.set({ tab, isOpen: true })
+}
+
+/** Returns whether the last request ran anything other than the code of a shipped lab. */
+export function hasRunOwnCode(run: RunState): boolean {
+  const { code = {}, workspace, definition } = (run.refused ?? run).spec ?? {}
+  return Object.keys(code).length > 0 || workspace !== undefined || definition !== undefined
+}
+
+export function useIsResultPanelOpen(): boolean {
+  const isOwnCode = useRun(hasRunOwnCode)
+  return useStore(resultPanelStore, ({ isOpen }) => isOpen) ?? isOwnCode
+}

@@ -1,0 +1,86 @@
+/** Collects what the result panel and the editor show about the displayed run. */
+
+import { useCallback, useMemo } from 'react'
+import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
+import { listNewRequestFailures } from '../../../app/analysis/compare/failed-requests.ts'
+import { findNewException, type NewException } from '../../../app/analysis/compare/new-exception.ts'
+import type { LabContents } from '../../../app/contract/api.ts'
+import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
+import type { OpenLabState } from '../../base/store/lab.ts'
+import { getRunOrigin } from '../../base/store/run-code.ts'
+import { getRunVerdict } from '../../workspace/current-run/run-verdict.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { useOriginalRun } from '../../workspace/run-history/use-original-run.ts'
+import { useRunProblem } from '../../workspace/run-history/use-run-problem.ts'
+import type { EditorLineMark } from '../editor/decorations.ts'
+import { hasRunOwnCode } from './result-panel-store.ts'
+import { type EditComparison, useEditComparison } from './use-edit-comparison.ts'
+import { type EditRecording, useEditRecording } from './use-edit-recording.ts'
+
+export interface RunFindings {
+  readonly contents: LabContents
+  readonly comparison: EditComparison | null
+  /** True while the original run executes. Until then, nothing is known to be new. */
+  readonly isPending: boolean
+  readonly recording: EditRecording
+  readonly exception: NewException | undefined
+  readonly failedRequests: readonly FailedRequestGroup[]
+  /** The files of the run that differ from the variant that they started from. */
+  readonly editedFiles: readonly string[]
+  /** Marks the line of the exception, unless its file has changed since the run. */
+  readonly markException: (file: string, text: string) => EditorLineMark[]
+}
+
+/** `expected` names the changes that come first. Lines are recorded only for a visible editor. */
+export function useRunFindings(
+  state: OpenLabState,
+  { expected, showsEditor }: { expected?: readonly string[] | undefined; showsEditor: boolean },
+): RunFindings {
+  const { contents } = state
+  const result = useRun((run) => (run.isWaiting || run.refused ? null : run.result))
+  const request = useRun((run) => run.runRequest)
+  const trace = useRun((run) => run.reader)
+  // A run that aborted could hang again if it were recorded.
+  const isExamined = useRun(hasRunOwnCode) && result !== null && getRunVerdict(result) !== 'aborted'
+  const { original, isPending } = useOriginalRun(isExamined ? request : null)
+  const comparison = useEditComparison(original, expected)
+  const isRecorded = isExamined && showsEditor && !isPending && !isRealTimeHost(result.host)
+  const recording = useEditRecording(state, comparison, isRecorded)
+  const { steps, changed } = recording
+  const before = original?.indexes.trace
+  const isReady = isExamined && !isPending
+  const problem = useRunProblem()
+  const exception = useMemo(() => {
+    const found = isReady ? findNewException(before, trace, steps, changed) : undefined
+    // The run's own error has its line before the recording arrives.
+    return found?.line || problem === null ? found : { ...problem, count: 1 }
+  }, [isReady, before, trace, steps, changed, problem])
+  const failedRequests = useMemo(
+    () => (isReady ? listNewRequestFailures(before, trace) : []),
+    [isReady, before, trace],
+  )
+  const unedited = request ? contents.variants[getRunOrigin(request)] : undefined
+  const editedFiles = Object.keys(request?.code ?? {}).filter(
+    (file) => request?.code?.[file] !== unedited?.[file],
+  )
+  const lastCode = useRun((run) => (run.refused ?? run).spec?.code)
+  const markException = useCallback<RunFindings['markException']>(
+    (file, text) =>
+      exception?.line &&
+      exception.file === file &&
+      (steps?.source(file) ?? lastCode?.[file]) === text
+        ? [{ line: exception.line, kind: 'exception' }]
+        : [],
+    [exception, steps, lastCode],
+  )
+  return {
+    contents,
+    comparison,
+    isPending,
+    recording,
+    exception,
+    failedRequests,
+    editedFiles,
+    markException,
+  }
+}

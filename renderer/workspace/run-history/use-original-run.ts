@@ -1,0 +1,44 @@
+/** Finds the run that a run of changed code is compared with. */
+
+import { useEffect, useMemo, useState } from 'react'
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getRunOrigin, replaceRunCode } from '../../base/store/run-code.ts'
+import { getAnsweredExercise } from '../../base/store/workspaces.ts'
+import { useStore } from '../../create-store.ts'
+import { findCachedRun, getOrExecuteRun } from './background-runs.ts'
+import type { RunRecord } from './finished-runs.ts'
+import { finishedRunCache } from './finished-runs.ts'
+
+type RunRequest = ApiParams<'startRun'>
+
+/**
+ * Returns the same request for the code that the edits started from. An answer has none, because
+ * that code could give away the solution. Runs in real time cannot be compared.
+ */
+export function getOriginalRequest(request: RunRequest): RunRequest | undefined {
+  const { code, workspace, exercise, host } = request
+  const isChanged = workspace !== undefined || Object.keys(code ?? {}).length > 0
+  const isAnswer = exercise !== undefined || (workspace && getAnsweredExercise({ workspace }))
+  if (!isChanged || isAnswer || isRealTimeHost(host) || labStore.get().contents?.challenge)
+    return undefined
+  return replaceRunCode(request, { variant: getRunOrigin(request) })
+}
+
+export interface OriginalRun {
+  readonly original: RunRecord | undefined
+  readonly isPending: boolean
+}
+
+/** Executes the original run in the background unless it is cached. */
+export function useOriginalRun(edited: RunRequest | null): OriginalRun {
+  const request = useMemo(() => (edited ? getOriginalRequest(edited) : undefined), [edited])
+  const runs = useStore(finishedRunCache.store, (state) => state.runs)
+  const original = useMemo(() => request && findCachedRun(request), [request, runs])
+  const [settled, setSettled] = useState<RunRequest>()
+  useEffect(() => {
+    if (request) void Promise.resolve(getOrExecuteRun(request)).then(() => setSettled(request))
+  }, [request])
+  return { original, isPending: request !== undefined && !original && settled !== request }
+}
