@@ -33,6 +33,8 @@ export default lab({
     warehouse: { database: 'postgres', routes: ['/stock/:sku'] },
     prices: { database: 'postgres' },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   links: [{ from: '*', to: '*', latencyMs: [2, 3] }],
   scenarios: {
     'price-change': scenario({

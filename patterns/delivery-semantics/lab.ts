@@ -54,6 +54,8 @@ export default lab({
     billing: { database: true, ...restarts },
     provider: { database: true, ...restarts },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', AMQP_URL: 'amqp://broker' },
   links: [
     { from: '*', to: 'broker', latencyMs: [0.8, 1.2] },
     { from: 'billing', to: 'provider', latencyMs: [10, 20] },

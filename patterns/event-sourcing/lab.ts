@@ -90,6 +90,8 @@ export default lab({
     ledger: { database: true, restartAfterMs: 300, routes: ['/accounts/:id'] },
     statements: { database: true, restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   knobs: {
     tellers: { about: 'Concurrent commands', unit: 'commands', min: 1, max: 12, default: 3 },
     snapshotEvery: { about: 'Snapshot interval', unit: 'events', min: 2, max: 100, default: 5 },

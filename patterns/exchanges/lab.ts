@@ -91,6 +91,8 @@ export default lab({
     board: restarts,
     admin: restarts,
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', AMQP_URL: 'amqp://broker' },
   links: (knobs) => [
     { from: 'customers', to: 'shop', latencyMs: [5, 20] },
     { from: 'accounting', to: 'broker', latencyMs: knobs.brokerLatencyMs },

@@ -58,6 +58,8 @@ export default lab({
     },
     billing: { database: true, ...restarts },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', AMQP_URL: 'amqp://broker' },
   links: [{ from: '*', to: '*', latencyMs: [1, 2] }],
   knobs: {
     consumers: { about: 'Reservation instances', unit: 'instances', min: 1, max: 6, default: 1 },

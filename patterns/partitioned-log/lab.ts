@@ -140,6 +140,8 @@ export default lab({
       database: (knobs) => !usesTopic(knobs) && { each: 'instance' },
     },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   topics: {
     movements: { partitions: (knobs) => knobs.partitions, retentionMs: (knobs) => knobs.keepMs },
   },

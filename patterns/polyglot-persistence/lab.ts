@@ -101,6 +101,8 @@ export default lab({
     documents: store,
     carts: { component: { kind: 'cache' }, restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', REDIS_URL: 'redis://carts' },
   links: [{ from: '*', to: '*', latencyMs: 0.5 }],
   database: { pageMs: 0.25 },
   knobs: {

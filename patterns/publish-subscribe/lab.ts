@@ -34,6 +34,8 @@ export default lab({
     },
     mailer: { database: true, restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', AMQP_URL: 'amqp://broker' },
   links: [{ from: '*', to: '*', latencyMs: [0.4, 0.6] }],
   knobs: {
     loyaltyInstances: {

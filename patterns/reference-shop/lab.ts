@@ -47,6 +47,13 @@ export default lab({
     billing: stateful,
     'my-orders': stateful,
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: {
+    PORT: '3000',
+    DATABASE_URL: 'postgres://localhost',
+    REDIS_URL: 'redis://cache',
+    AMQP_URL: 'amqp://broker',
+  },
   links: [{ from: '*', to: '*', latencyMs: [2, 4] }],
   database: { statementMs: 1, controlMs: 0.05, commitMs: 0.1, linkMs: 0.02 },
   stepOver: [

@@ -38,6 +38,8 @@ export default lab({
     email: { restartAfterMs: 300 },
     provider: { database: true, restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', AMQP_URL: 'amqp://broker' },
   links: [
     { from: '*', to: 'broker', latencyMs: [1, 4] },
     { from: 'email', to: 'provider', latencyMs: [1, 4] },

@@ -73,6 +73,8 @@ export default lab({
     reservation: { database: true, restartAfterMs: 300 },
     email: { database: true, restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   links: [{ from: 'orchestrator', to: '*', latencyMs: [1, 4] }],
   knobs: {
     rate: { about: 'Purchase rate', unit: '1/s', min: 3, max: 50, default: 5 },

@@ -156,6 +156,8 @@ export default lab({
     'orders-d': shard,
     plan: { restartAfterMs: 300 },
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { DATABASE_URL: 'postgres://localhost' },
   links: [{ from: '*', to: '*', latencyMs: 0.5 }],
   // Each server has a pool of 10 connections. The limit is raised so that it is not the bottleneck.
   database: { statementMs, commitMs: 0, rowMs: 0, maxConnections: 5_000 },

@@ -50,6 +50,8 @@ export default lab({
     catalog: { restartAfterMs: 300 },
     operator: {},
   },
+  // Code that you paste into a service finds these variables in process.env.
+  env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   links: [{ from: '*', to: '*', latencyMs: [0.3, 0.7] }],
   knobs: {
     pauseMs: {

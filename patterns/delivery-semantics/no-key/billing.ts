@@ -10,7 +10,7 @@ async function pay({ id, amountCents }: Charge): Promise<void> {
   // A recorded charge never reaches the provider again.
   const recorded = await pool.query('select 1 from charges where id = $1', [id])
   if (recorded.rowCount === 1) return
-  const response = await fetch('http://provider/payments', {
+  const response = await fetch('http://provider:3000/payments', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ reference: id, amountCents }),

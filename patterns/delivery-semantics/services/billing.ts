@@ -13,7 +13,7 @@ async function pay({ id, amountCents }: Charge): Promise<void> {
   if (recorded.rowCount === 1) return
   // The key covers the cases that the lookup misses: a lost
   // response, a crash before the insert, and concurrent copies.
-  const response = await fetch('http://provider/payments', {
+  const response = await fetch('http://provider:3000/payments', {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': id },
     body: JSON.stringify({ reference: id, amountCents }),

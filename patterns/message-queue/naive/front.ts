@@ -10,7 +10,7 @@ app.post('/orders', async (c) => {
 
   // The client waits until the order is reserved and charged.
   // A timeout ends the wait, but it does not cancel the work.
-  const response = await fetch('http://reservation/reservations', {
+  const response = await fetch('http://reservation:3000/reservations', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(order),

@@ -12,7 +12,7 @@ async function reserve(order: Order): Promise<void> {
      on conflict (order_id) do nothing`,
     [order.id, order.item],
   )
-  const response = await fetch('http://billing/charges', {
+  const response = await fetch('http://billing:3000/charges', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(order),

@@ -5,7 +5,7 @@ import type { Order } from './lib/order.ts'
 // The key is the same in every request for an order, so the email
 // provider sends one confirmation for each order.
 async function sendConfirmation({ id, customer }: Order): Promise<void> {
-  const response = await fetch('http://mailer/emails', {
+  const response = await fetch('http://mailer:3000/emails', {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': `confirmation-${id}` },
     body: JSON.stringify({ recipient: customer, orderId: id }),

@@ -3,7 +3,7 @@ import { Hono } from 'hono'
 import { isValid, type Order } from './lib/order.ts'
 
 async function notify(service: string, order: Order): Promise<void> {
-  const response = await fetch(`http://${service}/placed-orders`, {
+  const response = await fetch(`http://${service}:3000/placed-orders`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(order),

@@ -12,7 +12,7 @@ await channel.bindQueue('notification.orders', 'OrderPlaced', '')
 // The key is the same on every delivery of an event, so the email
 // provider sends one confirmation for each order.
 async function sendConfirmation({ id, customer }: Order): Promise<void> {
-  const response = await fetch('http://mailer/emails', {
+  const response = await fetch('http://mailer:3000/emails', {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': `confirmation-${id}` },
     body: JSON.stringify({ recipient: customer, orderId: id }),

@@ -4,7 +4,7 @@ await subscribe('email', { 'order.confirmed': sendConfirmation })
 
 // The provider ignores a duplicate only while it remembers the key.
 async function sendConfirmation({ id, customer, seat }: Purchase): Promise<void> {
-  const response = await fetch('http://provider/emails', {
+  const response = await fetch('http://provider:3000/emails', {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': `confirmation/${id}` },
     body: JSON.stringify({ to: customer, text: `Purchase ${id}: seat ${seat} is confirmed.` }),

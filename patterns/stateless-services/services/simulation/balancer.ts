@@ -31,7 +31,7 @@ serve(async (request) => {
   while (instance) {
     try {
       const signal = AbortSignal.timeout(600)
-      const url = `http://${instance}${pathname}${search}`
+      const url = `http://${instance}:3000${pathname}${search}`
       const response = await fetch(url, { method, headers, body, signal, redirect: 'manual' })
       metric.count(instance)
       return response
