@@ -1,5 +1,4 @@
 /** Compares the in-process broker with a private RabbitMQ, and runs amqplib on real servers. */
-import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import {
   type ExistingServers,
@@ -17,54 +16,19 @@ import {
   sdkPublisher,
   useAmqpLabs,
 } from './amqp-lab.ts'
-import { executeOperations, type Operation } from './execute-operations.ts'
-import { drawOperations } from './random-operations.ts'
-import { scriptedOperations } from './scripted-operations.ts'
+import { compareWithRabbitMq } from './compare-with-rabbitmq.ts'
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
-
-const sequenceCount = Number(process.env.ORRERY_AMQP_SEQUENCES ?? 20)
-const executor = readFileSync(new URL('./execute-operations.ts', import.meta.url), 'utf8')
 
 describe.skipIf(!hasServers)('RabbitMQ', () => {
   const run = useAmqpLabs()
   let servers: ExistingServers
-  let lastPrefix = 0
   beforeAll(async () => {
     servers = await startExistingServers()
   })
   afterAll(() => servers?.stop())
 
-  /** If RabbitMQ's result differs, it gets more time after each operation, in case it was slow. */
-  async function compare(operations: readonly Operation[]): Promise<void> {
-    const addPrefix = (prefix: string) => JSON.stringify(operations).replaceAll('$', prefix)
-    const app = `import { log } from 'orrery'
-${executor}
-for (const line of await executeOperations('amqp://rabbitmq', ${addPrefix('s000.')}, 0)) log(line)`
-    const { result, texts } = await run({ services: { app }, calls: 0, endMs: 60_000 })
-    expect(result).toMatchObject({ error: null, uncaught: [] })
-    let real: string[] = []
-    for (const quietMs of [0, 20, 150]) {
-      const prefix = `s${(++lastPrefix).toString(36).padStart(3, '0')}.`
-      const lines = await executeOperations(
-        servers.urls.amqp,
-        JSON.parse(addPrefix(prefix)),
-        quietMs,
-      )
-      real = lines.map((line) => line.replaceAll(prefix, 's000.'))
-      if (real.join() === texts.join()) break
-    }
-    expect(texts).toEqual(real)
-  }
-
-  test.each(Object.keys(scriptedOperations))('agrees on %s', (name) =>
-    compare(scriptedOperations[name]!),
-  )
-
-  test.each(Array.from({ length: sequenceCount }, (_, index) => index + 1))(
-    'agrees on the random sequence %i',
-    (seed) => compare(drawOperations(seed, 100)),
-  )
+  compareWithRabbitMq(run, () => servers.urls.amqp)
 
   /** A run has a fixed length, so on a busy machine it is repeated with a much slower clock. */
   async function runOnServers(lab: AmqpLab, expected: readonly string[]) {

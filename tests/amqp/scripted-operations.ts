@@ -121,3 +121,57 @@ export const scriptedOperations: Readonly<Record<string, readonly Operation[]>> 
     ...repeat(2, [0, 'consume', '$q', { consumerTag: 'twice' }]),
   ],
 }
+
+const rejectOften: Operation[] = [
+  ...send('$q', 'a'),
+  [1, 'consume', '$q'],
+  ...repeat(23, [1, 'settle', 'requeue']),
+]
+const singleActive = { 'x-single-active-consumer': true }
+const takeOver: Operation[] = [
+  ...[1, 3, 4].flatMap((client): Operation[] => [
+    [client, 'prefetch', 2],
+    [client, 'consume', '$q'],
+  ]),
+  ...send('$q', 'abcdefg'),
+  [1, 'settle', 'ack'],
+  [1, 'loseConnection'],
+  [3, 'cancel'],
+  ...repeat(2, [3, 'settle', 'ack']),
+  [0, 'get', '$q', true],
+  ...declare({}).slice(1, 2),
+]
+const atLeastOnce = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' }
+
+/** Sequences that archived revisions refuse, or for which they have other rules. */
+export const version4Operations: Readonly<Record<string, readonly Operation[]>> = {
+  'the default delivery limit': [...declare(quorum()), ...rejectOften],
+  'a delivery limit of -1': [...declare(quorum({ 'x-delivery-limit': -1 })), ...rejectOften],
+  'a single active consumer': [
+    ...declare({ arguments: singleActive }),
+    [1, 'consume', '$q', { exclusive: true }],
+    ...takeOver,
+  ],
+  'a single active consumer of a quorum queue': [...declare(quorum(singleActive)), ...takeOver],
+  'a high priority in a quorum queue': [
+    ...declare(quorum()),
+    ...send('$q', 'a'),
+    ...send('$q', 'b', { priority: 9 }),
+    ...repeat(2, [1, 'get', '$q', true]),
+  ],
+  'at-least-once dead letters': [
+    ...declare(quorum({ ...atLeastOnce, 'x-delivery-limit': 2 })),
+    ...consumeAndReturn,
+  ],
+  'dead letters that fill their source queue': [
+    ...declare({ ...quorum(atLeastOnce), deadLetterRoutingKey: '$missing', maxLength: 2 }),
+    [1, 'consume', '$q'],
+    ...repeat(5, ...send('$q', 'a'), [1, 'settle', 'reject']),
+    [0, 'purgeQueue', '$q'],
+  ],
+  'invalid strategies': [
+    { arguments: atLeastOnce },
+    quorum({ 'x-dead-letter-strategy': 'exactly-once' }),
+    quorum({ 'x-single-active-consumer': 1 }),
+  ].map((options): Operation => [0, 'assertQueue', '$q', options]),
+}

@@ -157,7 +157,10 @@ test('a consumer timeout closes the channel and requeues the message', async () 
   const shipping = `${consumer.replace('channel.ack(message)', '')}
     channel.on('error', (error) => log(error.code, error.message.match(/timed out.*? ms/)[0]))`
   const lab = { services: { order: publisher, shipping }, calls: 1, endMs: 1_900_000 }
-  const { texts, trace } = await run(lab)
+  const { texts, trace, result } = await run(lab)
+  expect(result.remarks).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining('only for quorum queues') }),
+  )
   expect(texts).toEqual(['1', '406 timed out. Timeout value used: 1800000 ms'])
   expect(listRows(trace, 'requeue')).toEqual(['broker requeue shipping'])
 })

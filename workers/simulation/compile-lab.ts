@@ -184,6 +184,8 @@ export function reevaluateLabDefinition(
 const processClockOriginVersion = 4
 /** A revision that was written for an earlier simulation can exceed the connection limit. */
 const connectionLimitVersion = 4
+/** The first simulation version whose AMQP broker follows RabbitMQ 4.3. */
+const rabbitMq4Version = 8
 
 /** Returns a service file for each declared service whose code is in `simulation/`. */
 function createSimulatedServiceEntries({ spec }: LabDefinition, files: LabFileMap): LabFileMap {
@@ -268,6 +270,7 @@ export function buildRunInputs(
     ...settings,
     sharesClockOrigin,
     hasUnlimitedConnections,
+    followsRabbitMq3: (lab.simulation ?? Infinity) < rabbitMq4Version,
     earlierWording,
     makeFunction,
   }

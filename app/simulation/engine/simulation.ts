@@ -57,7 +57,10 @@ import type {
 } from './sockets/socket-types.ts'
 
 const protocolServerFactories: Readonly<
-  Record<BrokerProtocol, (sim: SimulationContext, broker: SimulatedBroker) => ProtocolServer>
+  Record<
+    BrokerProtocol,
+    (sim: SimulationContext, broker: SimulatedBroker, followsRabbitMq3: boolean) => ProtocolServer
+  >
 > = { amqp: createAmqpServer, kafka: createKafkaServer }
 
 /**
@@ -76,6 +79,7 @@ export class Simulation implements SimulationContext {
   readonly databases: SimulationDatabaseApi | null
   /** Each is created on first use, unless the host has set one that leads to a real server. */
   readonly protocolServers: Partial<Record<BrokerProtocol, ProtocolServer>> = {}
+  readonly #followsRabbitMq3: boolean
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
   readonly calls: RpcCallObjectPool
@@ -122,6 +126,7 @@ export class Simulation implements SimulationContext {
     this.nativeThen = ports.nativeThen
     this.budgets = plan.budgets
     this.#limits = plan.limits
+    this.#followsRabbitMq3 = plan.followsRabbitMq3 ?? false
     this.#header = ports.header
     this.crashPoints = new SdkCallCrashTriggers(this)
     this.crashRows = new EventCrashTriggers(this)
@@ -226,7 +231,11 @@ export class Simulation implements SimulationContext {
   ): ClientSocket {
     const { messaging, protocolServers } = this
     messaging.sockets ??= new BrokerSockets(this)
-    protocolServers[protocol] ??= protocolServerFactories[protocol](this, messaging)
+    protocolServers[protocol] ??= protocolServerFactories[protocol](
+      this,
+      messaging,
+      this.#followsRabbitMq3,
+    )
     const server = protocolServers[protocol]
     return messaging.sockets.open(client, () => (messaging.core.isDown ? null : server), listener)
   }

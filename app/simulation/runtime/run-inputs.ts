@@ -41,6 +41,8 @@ export interface RunInputs {
   readonly sharesClockOrigin?: boolean
   /** Lets `pg` clients open any number of connections. */
   readonly hasUnlimitedConnections?: boolean
+  /** Set for an archived revision whose AMQP broker followed RabbitMQ 3.10. */
+  readonly followsRabbitMq3?: boolean
   /** Makes the engine write its messages as it did before simulation version 7. */
   readonly earlierWording?: boolean
 }

@@ -147,6 +147,7 @@ export class RunSession {
       services: this.#planServices(),
       topics: resolveTopicConfigs(definition, this.knobs),
       broker: definition.spec.broker,
+      followsRabbitMq3: input.followsRabbitMq3,
       links: resolveLinks(definition, this.knobs),
       loads: input.bootOnly ? [] : resolveScenarioLoads(scenario, this.knobs, seed),
       faults: input.bootOnly ? [] : [...scenarioFaults, ...input.faults],

@@ -1,9 +1,11 @@
 /** Executes the commands of one open channel. */
 import type { BrokerQueue } from '../broker/queue-types.ts'
+import { warnAboutLimit } from '../limit-warnings.ts'
 import { AmqpError, UnsupportedAmqpFeature } from './amqp-error.ts'
 import { ChannelConsumers } from './channel-consumers.ts'
 import type { ChannelContext } from './channel-context.ts'
 import { ChannelPublisher } from './channel-publisher.ts'
+import { describeIgnoredArguments, listQueueWarnings } from './declaration-warnings.ts'
 import type { AmqpCommand } from './frames.ts'
 
 export class AmqpChannel {
@@ -22,7 +24,7 @@ export class AmqpChannel {
 
   /** Throws an {@link AmqpError} if the broker rejects the command. */
   execute({ method, content }: AmqpCommand, isDuplicated: boolean): void {
-    const { topology, rules, session, send } = this.#context
+    const { topology, rules, session, send, getSite } = this.#context
     const { consumers } = this
     switch (method.name) {
       case 'basic.publish':
@@ -35,6 +37,7 @@ export class AmqpChannel {
         break
       case 'basic.consume':
         consumers.consume(this.#getQueue(method.queue), method)
+        this.#warn(describeIgnoredArguments('a consumer', method.args, ['x-priority']))
         break
       case 'basic.get':
         consumers.get(this.#getQueue(method.queue), method.noAck)
@@ -49,7 +52,7 @@ export class AmqpChannel {
         break
       case 'basic.recover':
         send({ name: 'basic.recover-ok' })
-        consumers.requeueAll('its consumer called recover')
+        consumers.recover()
         break
       case 'confirm.select':
         this.#publisher.enableConfirms()
@@ -57,6 +60,7 @@ export class AmqpChannel {
         break
       case 'exchange.declare':
         topology.declareExchange(method)
+        this.#warn(describeIgnoredArguments(`the exchange '${method.exchange}'`, method.args))
         send({ name: 'exchange.declare-ok' })
         break
       case 'exchange.delete':
@@ -77,9 +81,12 @@ export class AmqpChannel {
         break
       }
       case 'queue.declare': {
-        const { name: queue, waiting, consumers: all } = topology.declareQueue(method, session)
+        const declared = topology.declareQueue(method, session, getSite())
+        const { name: queue, waiting, consumers: all } = declared
+        if (!method.passive) this.#warn(listQueueWarnings(method))
         this.#lastDeclaredQueue = queue
-        const counts = { messageCount: waiting.length, consumerCount: all.length }
+        const consumerCount = rules.quorumQueues.get(declared)?.countConsumers() ?? all.length
+        const counts = { messageCount: waiting.length, consumerCount }
         send({ name: 'queue.declare-ok', queue, ...counts })
         break
       }
@@ -97,6 +104,11 @@ export class AmqpChannel {
       default:
         throw new UnsupportedAmqpFeature('This AMQP method', 'Use the documented API of amqplib')
     }
+  }
+
+  #warn(messages: readonly string[]): void {
+    const { rules, getSite } = this.#context
+    if (!rules.followsRabbitMq3) for (const message of messages) warnAboutLimit(getSite(), message)
   }
 
   /** An empty name stands for the queue that the channel declared last. */

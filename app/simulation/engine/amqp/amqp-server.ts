@@ -1,6 +1,6 @@
 /** Lets the in-process broker speak AMQP 0-9-1. It follows RabbitMQ, and accepts every login. */
 import type { SimulatedBroker } from '../broker/simulated-broker.ts'
-import { warnAboutLimit } from '../limit-warnings.ts'
+import { type WarningSite, warnAboutLimit } from '../limit-warnings.ts'
 import { Deque } from '../scheduler/deque.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -39,8 +39,12 @@ const capabilities = {
 /** RabbitMQ's defaults. The heartbeat timeout is in seconds. */
 const proposedLimits = { channelMax: 2_047, frameMax: defaultFrameMax, heartbeat: 60 }
 
-export function createAmqpServer(sim: SimulationContext, broker: SimulatedBroker): ProtocolServer {
-  const rules = new RabbitQueueRules(sim, broker)
+export function createAmqpServer(
+  sim: SimulationContext,
+  broker: SimulatedBroker,
+  followsRabbitMq3: boolean,
+): ProtocolServer {
+  const rules = new RabbitQueueRules(sim, broker, followsRabbitMq3)
   broker.core.rules = rules
   const context = { sim, broker, rules, topology: new AmqpTopology(broker.core, rules) }
   return { accept: (socket) => new AmqpConnection(context, socket) }
@@ -55,6 +59,8 @@ class AmqpConnection implements SocketSession {
   readonly #backlog = new Deque<{ command: AmqpCommand; packet: Packet; isDuplicated: boolean }>()
   #state: 'open' | 'closing' | 'closed' = 'open'
   #frameMax = defaultFrameMax
+  /** The source line that sent the current command. */
+  #line = 0
   #hasSent = false
   #hasReceived = false
 
@@ -96,18 +102,21 @@ class AmqpConnection implements SocketSession {
     const { command, packet, isDuplicated } = this.#backlog.shift()!
     sim.span = packet.row
     sim.request = packet.request
+    this.#line = Number(packet.detail ?? 0)
     if (this.#state === 'closed') return
     try {
       if (command.channel === 0) this.#executeOnConnection(command)
       else if (this.#state === 'open') this.#executeOnChannel(command, isDuplicated)
     } catch (error) {
       if (!(error instanceof AmqpError)) throw error
-      if (error instanceof UnsupportedAmqpFeature) {
-        const site = { sim, instance: this.#socket.client, line: Number(packet.detail ?? 0) }
-        warnAboutLimit(site, `${error.warning}.`)
-      }
+      if (error instanceof UnsupportedAmqpFeature)
+        warnAboutLimit(this.#getSite(), `${error.warning}.`)
       this.#fail(command.channel, error, command.method.name)
     }
+  }
+
+  #getSite(): WarningSite {
+    return { sim: this.#context.sim, instance: this.#socket.client, line: this.#line }
   }
 
   #executeOnConnection({ method }: AmqpCommand): void {
@@ -162,6 +171,7 @@ class AmqpConnection implements SocketSession {
       number,
       client: this.#socket.client,
       session: this,
+      getSite: () => this.#getSite(),
       send: (method, origin, content) => this.#send(number, method, origin, content),
       fail: (error) => this.#fail(number, error, 'unknown'),
     })

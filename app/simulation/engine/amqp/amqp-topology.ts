@@ -3,12 +3,13 @@ import type { MessageHeaders } from '../broker/binding-match.ts'
 import type { BrokerCore } from '../broker/broker-core.ts'
 import { type ExchangeSpec, type ExchangeType, exchangeTypes } from '../broker/exchanges.ts'
 import type { BrokerQueue } from '../broker/queue-types.ts'
+import type { WarningSite } from '../limit-warnings.ts'
 import { AmqpError, describeExchange, describeQueue, UnsupportedAmqpFeature } from './amqp-error.ts'
 import type { FieldTable } from './field-codec.ts'
 import type { AmqpMethod } from './methods.ts'
 import {
   assertEquivalent,
-  queueArgumentTypes,
+  listCheckedArguments,
   validateQueueDeclaration,
 } from './queue-arguments.ts'
 import type { RabbitQueueRules } from './rabbit-queue-rules.ts'
@@ -75,7 +76,11 @@ export class AmqpTopology {
     return exchange
   }
 
-  declareQueue(method: AmqpMethod<'queue.declare'>, session: unknown): BrokerQueue {
+  declareQueue(
+    method: AmqpMethod<'queue.declare'>,
+    session: unknown,
+    site: WarningSite,
+  ): BrokerQueue {
     const core = this.#core
     const { durable, exclusive, autoDelete, args } = method
     if (method.passive) return this.getQueue(method.queue, session)
@@ -84,18 +89,19 @@ export class AmqpTopology {
     const owner = exclusive ? session : null
     const existing = core.queues.get(name)
     if (existing === undefined) {
-      validateQueueDeclaration({ ...method, queue: name })
+      validateQueueDeclaration({ ...method, queue: name }, this.#rules.followsRabbitMq3)
       // An exclusive queue never outlasts its connection.
       const isDurable = durable && !exclusive
       core.declareQueue(name, { isDurable, isAutoDeleted: autoDelete, owner }, session)
-      this.#rules.setArguments(core.queue(name), args)
+      this.#rules.setArguments(core.queue(name), args, site)
       return core.queue(name)
     }
     const { isDurable, isAutoDeleted } = existing.properties
     if (existing.properties.owner !== owner) throw createLockedError(name)
-    const current = this.#rules.getArguments(existing)
+    const defaults = this.#rules.followsRabbitMq3 ? {} : { 'x-queue-type': 'classic' }
+    const current = { ...defaults, ...this.#rules.getArguments(existing) }
     const isClassic = [args, current].every((it) => (it['x-queue-type'] ?? 'classic') === 'classic')
-    const compared = Object.keys(queueArgumentTypes)
+    const compared = listCheckedArguments(this.#rules.followsRabbitMq3, args, current)
       .filter((key) => !isClassic || key !== 'x-queue-type')
       .map((key) => [key, args[key]])
     assertEquivalent(
@@ -126,7 +132,10 @@ export class AmqpTopology {
     if (!method.passive && type.startsWith('x-'))
       throw new UnsupportedAmqpFeature(`The exchange type ${type}`, 'It needs a plugin of RabbitMQ')
     if (!method.passive && !exchangeTypes.includes(type))
-      throw new AmqpError(503, `unknown exchange type '${type}'`)
+      throw new AmqpError(
+        this.#rules.followsRabbitMq3 ? 503 : 406,
+        `unknown exchange type '${type}'`,
+      )
     assertNotDefaultExchange(name)
     if (method.passive) {
       this.getExchange(name)

@@ -6,7 +6,10 @@ import { computeCpuCostMs } from '../sockets/delivery-cost.ts'
 import { AmqpError, describeQueue, UnsupportedAmqpFeature } from './amqp-error.ts'
 import { type DeliveryDetail, toAmqpMessage } from './amqp-message.ts'
 import type { ChannelContext } from './channel-context.ts'
+import type { FieldTable } from './field-codec.ts'
 import type { AmqpMethod } from './methods.ts'
+import { warnAboutQueueLimit } from './queue-warnings.ts'
+import { isQuorum } from './quorum-settings.ts'
 
 /** RabbitMQ's default for `consumer_timeout`. */
 const defaultConsumerTimeoutMs = 1_800_000
@@ -39,12 +42,19 @@ export class ChannelConsumers {
   }
 
   consume(queue: BrokerQueue, method: AmqpMethod<'basic.consume'>): void {
-    const { broker, topology, send } = this.#context
+    const { broker, topology, rules, send, getSite } = this.#context
     const { noAck, exclusive, args } = method
     if (args['x-priority']) throw new UnsupportedAmqpFeature('A consumer priority', 'Remove it')
     const tag = method.consumerTag || topology.generateName('amq.ctag')
     if (this.#consumers.has(tag)) throw new AmqpError(530, `attempt to reuse consumer tag '${tag}'`)
-    if (queue.consumers.some((other) => exclusive || (other as AmqpConsumer).isExclusive))
+    if (exclusive && rules.quorumQueues.has(queue))
+      warnAboutQueueLimit(getSite(), queue.name, 'exclusiveConsumer')
+    const isContradictory =
+      exclusive && this.#hasSingleActiveConsumer(queue) && !rules.quorumQueues.has(queue)
+    if (
+      isContradictory ||
+      queue.consumers.some((other) => exclusive || (other as AmqpConsumer).isExclusive)
+    )
       throw new AmqpError(403, `${describeQueue(queue.name)} in exclusive use`)
     const consumer = this.#createConsumer(queue, tag, noAck, exclusive)
     this.#consumers.set(tag, consumer)
@@ -53,13 +63,31 @@ export class ChannelConsumers {
   }
 
   get(queue: BrokerQueue, noAck: boolean): void {
-    const { broker, send } = this.#context
+    const { broker, rules, send } = this.#context
+    if (rules.quorumQueues.has(queue) && this.#hasSingleActiveConsumer(queue)) {
+      const reason =
+        'basic.get operations are not supported by <<"quorum">> queues with single active consumer'
+      throw new AmqpError(
+        405,
+        `cannot obtain access to locked ${describeQueue(queue.name)}. ${reason}`,
+      )
+    }
     if (!broker.core.dispatchOne(queue, this.#createConsumer(queue, null, noAck, false)))
       send({ name: 'basic.get-empty' })
   }
 
   /** The messages that the consumer holds stay with the channel. */
   cancel(tag: string): void {
+    const queue = this.#consumers.get(tag)?.queue
+    this.#remove(tag)
+    if (queue && this.#hasSingleActiveConsumer(queue)) this.#context.broker.core.dispatch(queue)
+  }
+
+  #hasSingleActiveConsumer(queue: BrokerQueue): boolean {
+    return Boolean(this.#context.rules.getArguments(queue)['x-single-active-consumer'])
+  }
+
+  #remove(tag: string): void {
     const consumer = this.#consumers.get(tag)
     this.#consumers.delete(tag)
     if (consumer !== undefined) this.#context.broker.core.cancel(consumer.queue, consumer)
@@ -79,6 +107,7 @@ export class ChannelConsumers {
     )
     if (method.name === 'basic.ack') broker.core.finish(deliveries)
     else if (method.requeue) {
+      if (method.name === 'basic.nack') this.#markAsReturned(deliveries)
       // RabbitMQ returns the messages of each consumer separately, and dispatches in between.
       for (const consumer of new Set(deliveries.map((it) => it.consumer))) {
         const own = deliveries.filter((it) => it.consumer === consumer)
@@ -90,12 +119,22 @@ export class ChannelConsumers {
     }
   }
 
+  recover(): void {
+    this.#markAsReturned(this.#unacknowledged.values())
+    this.requeueAll('its consumer called recover')
+  }
+
+  #markAsReturned(deliveries: Iterable<MessageDelivery>): void {
+    const { rules, getSite } = this.#context
+    for (const it of deliveries) rules.quorumQueues.get(it.queue)?.markAsReturned(it, getSite())
+  }
+
   requeueAll(reason: string): void {
     this.#context.broker.core.requeueAll(this.#take([...this.#unacknowledged.keys()]), reason)
   }
 
   cancelAll(): void {
-    for (const tag of this.#consumers.keys()) this.cancel(tag)
+    for (const tag of this.#consumers.keys()) this.#remove(tag)
     for (const { consumer } of this.#unacknowledged.values()) consumer.closed = true
   }
 
@@ -115,7 +154,9 @@ export class ChannelConsumers {
   ): AmqpConsumer {
     const { sim, rules, client, session, number, send, fail } = this.#context
     const timeoutMs = rules.getArguments(queue)['x-consumer-timeout'] ?? defaultConsumerTimeoutMs
+    const site = this.#context.getSite()
     const onAckTimeout = (): void => {
+      if (!rules.followsRabbitMq3) warnAboutQueueLimit(site, queue.name, 'consumerTimeout')
       const advice = 'This timeout value can be configured, see consumers doc guide to learn more'
       const reason = `delivery acknowledgement on channel ${number} timed out. Timeout value used: ${timeoutMs} ms. ${advice}`
       fail(new AmqpError(406, reason))
@@ -149,11 +190,8 @@ export class ChannelConsumers {
     const deliveryTag = ++this.#lastDeliveryTag
     if (needsAck) this.#unacknowledged.set(deliveryTag, delivery)
     const { exchange, routingKey, body, properties: stored } = toAmqpMessage(message)
-    const isQuorum = rules.getArguments(queue)['x-queue-type'] === 'quorum'
-    const properties =
-      isQuorum && (attempt > 1 || tag === null)
-        ? { ...stored, headers: { ...stored.headers, 'x-delivery-count': attempt - 1 } }
-        : stored
+    const counts = this.#createCountHeaders(delivery, tag === null)
+    const properties = counts ? { ...stored, headers: { ...stored.headers, ...counts } } : stored
     // The count of a `basic.get` omits the messages that have expired behind this one.
     if (tag === null) rules.enforceLimits(queue)
     const fields = { deliveryTag, redelivered: attempt > 1, exchange, routingKey }
@@ -167,6 +205,22 @@ export class ChannelConsumers {
       { properties, body },
     )
     if (isDuplicated) this.#redeliverCopy(delivery)
+  }
+
+  #createCountHeaders(
+    { queue, message, attempt }: MessageDelivery,
+    isGet: boolean,
+  ): FieldTable | null {
+    const { rules } = this.#context
+    if (!isQuorum(rules.getArguments(queue))) return null
+    if (rules.followsRabbitMq3)
+      return attempt > 1 || isGet ? { 'x-delivery-count': attempt - 1 } : null
+    if (attempt === 1) return null
+    const { failures = 0 } = message
+    return {
+      'x-acquired-count': attempt - 1,
+      ...(failures > 0 && { 'x-delivery-count': failures }),
+    }
   }
 
   /** A broker repeats a delivery with a new tag, as it does after the failover of a queue. */

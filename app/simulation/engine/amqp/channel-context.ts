@@ -1,5 +1,6 @@
 import type { SimulatedBroker } from '../broker/simulated-broker.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
+import type { WarningSite } from '../limit-warnings.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { Packet } from '../sockets/socket-types.ts'
 import type { AmqpError } from './amqp-error.ts'
@@ -23,6 +24,8 @@ export interface ChannelContext extends AmqpBrokerContext {
   readonly client: ServiceInstance
   /** Identifies the connection as the owner of exclusive queues and of consumers. */
   readonly session: unknown
+  /** Returns the code that sent the current command. */
+  getSite(): WarningSite
   /**
    * Sends a command, by default as the effect of the current one. Returns true if a fault
    * duplicates it.

@@ -13,6 +13,11 @@ export interface QueueArguments {
   readonly 'x-overflow'?: string
   readonly 'x-delivery-limit'?: number
   readonly 'x-consumer-timeout'?: number
+  readonly 'x-single-active-consumer'?: boolean
+  readonly 'x-dead-letter-strategy'?: string
+  readonly 'x-delayed-retry-type'?: string
+  readonly 'x-delayed-retry-min'?: number
+  readonly 'x-delayed-retry-max'?: number
 }
 
 /** The type of each argument that must match when a queue is declared again. */
@@ -24,15 +29,33 @@ export const queueArgumentTypes = {
   'x-max-priority': 'number',
   'x-overflow': 'string',
   'x-delivery-limit': 'number',
+  'x-single-active-consumer': 'boolean',
+  'x-dead-letter-strategy': 'string',
   'x-queue-type': 'string',
 } as const
 
 const unsupportedArguments = [
   ['x-expires', 'Use an exclusive or auto-delete queue'],
   ['x-max-length-bytes', 'Use x-max-length'],
+] as const
+/** An archived revision also lacks these. */
+const laterArguments = [
   ['x-single-active-consumer', 'Use an exclusive consumer'],
   ['x-dead-letter-strategy', 'Remove it'],
 ] as const
+
+/** Earlier versions accepted a later argument that was turned off, so that must not fail now. */
+export function listCheckedArguments(
+  followsRabbitMq3: boolean,
+  ...declarations: QueueArguments[]
+): (keyof typeof queueArgumentTypes)[] {
+  const names = Object.keys(queueArgumentTypes) as (keyof typeof queueArgumentTypes)[]
+  return names.filter(
+    (name) =>
+      laterArguments.every(([later]) => later !== name) ||
+      (!followsRabbitMq3 && declarations.some((args) => args[name])),
+  )
+}
 
 /** Returns the type that amqplib chooses for a value. */
 function getTypeName(value: FieldValue): string {
@@ -43,23 +66,34 @@ function getTypeName(value: FieldValue): string {
   return size < 0x80 ? 'byte' : size < 0x8000 ? 'short' : size < 0x8000_0000 ? 'signedint' : 'long'
 }
 
-export function validateQueueDeclaration(method: AmqpMethod<'queue.declare'>): void {
+export function validateQueueDeclaration(
+  method: AmqpMethod<'queue.declare'>,
+  followsRabbitMq3: boolean,
+): void {
   const { args, durable, exclusive, autoDelete } = method
   const queue = describeQueue(method.queue)
   const reject = (name: string, reason: string): never => {
     throw new AmqpError(406, `invalid arg '${name}' for ${queue}${reason}`)
   }
-  for (const [name, advice] of unsupportedArguments)
+  for (const [name, advice] of [
+    ...unsupportedArguments,
+    ...(followsRabbitMq3 ? laterArguments : []),
+  ])
     if (args[name]) throw new UnsupportedAmqpFeature(`The queue argument ${name}`, advice)
   const types = { ...queueArgumentTypes, 'x-consumer-timeout': 'number' }
-  for (const [name, type] of Object.entries(types)) {
-    const value = args[name]
+  for (const name of [
+    ...listCheckedArguments(followsRabbitMq3, args),
+    'x-consumer-timeout' as const,
+  ]) {
+    const [value, type] = [args[name], types[name]]
     if (value === undefined) continue
-    if (type === 'string' ? typeof value !== 'string' : !Number.isInteger(value)) {
+    if (type === 'number' ? !Number.isInteger(value) : typeof value !== type) {
+      if (type === 'boolean') reject(name, `: {unacceptable_type,${getTypeName(value)}}`)
       const expected = type === 'string' ? 'a string' : 'integer'
       reject(name, `: "expected ${expected}, got ${getTypeName(value)}"`)
     }
-    if ((value as number) < 0) reject(name, `: {value_negative,${value}}`)
+    const canBeNegative = name === 'x-delivery-limit' && !followsRabbitMq3
+    if ((value as number) < 0 && !canBeNegative) reject(name, `: {value_negative,${value}}`)
   }
   const { 'x-queue-type': type = 'classic', 'x-overflow': overflow } = args as QueueArguments
   if ('x-dead-letter-routing-key' in args && !('x-dead-letter-exchange' in args))
@@ -68,10 +102,14 @@ export function validateQueueDeclaration(method: AmqpMethod<'queue.declare'>): v
     throw new UnsupportedAmqpFeature(`The overflow mode ${overflow}`, 'Use reject-publish')
   if (overflow !== undefined && overflow !== 'drop-head' && overflow !== 'reject-publish')
     reject('x-overflow', ': invalid_overflow')
+  const strategy = args['x-dead-letter-strategy']
+  if (strategy && strategy !== 'at-most-once' && strategy !== 'at-least-once')
+    reject('x-dead-letter-strategy', ': invalid_dlx_strategy')
   if (type === 'stream') throw new UnsupportedAmqpFeature('A stream queue', 'Use a quorum queue')
   if (type === 'classic') {
     if ('x-delivery-limit' in args)
       reject('x-delivery-limit', ' of queue type rabbit_classic_queue')
+    if (strategy) reject('x-dead-letter-strategy', ' of queue type rabbit_classic_queue')
     return
   }
   if (type !== 'quorum') reject('x-queue-type', `: "unsupported queue type '${type}'"`)

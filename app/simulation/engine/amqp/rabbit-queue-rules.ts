@@ -14,6 +14,7 @@ import type {
 } from '../broker/queue-types.ts'
 import type { SimulatedBroker } from '../broker/simulated-broker.ts'
 import type { BrokerSubscriber } from '../broker/subscriber-types.ts'
+import type { WarningSite } from '../limit-warnings.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import {
@@ -24,6 +25,8 @@ import {
 } from './amqp-message.ts'
 import { createDeadLetter, type DeathReason, isDeadLetterCycle } from './dead-letters.ts'
 import type { QueueArguments } from './queue-arguments.ts'
+import { QuorumQueue } from './quorum-queue.ts'
+import { isQuorum, retainsDeadLetters } from './quorum-settings.ts'
 
 const deathDescriptions: Readonly<Record<DeathReason, string>> = {
   rejected: 'its consumer rejected it',
@@ -36,6 +39,10 @@ const sequenceBand = 0x100_0000_0000
 const noArguments: QueueArguments = {}
 
 export class RabbitQueueRules implements QueueRules {
+  /** Archived revisions keep the rules of RabbitMQ 3.10. All other labs have those of 4.3. */
+  readonly followsRabbitMq3: boolean
+  /** Has no entries under the rules of RabbitMQ 3.10. */
+  readonly quorumQueues = new WeakMap<BrokerQueue, QuorumQueue>()
   readonly #sim: SimulationContext
   readonly #broker: SimulatedBroker
   readonly #arguments = new WeakMap<BrokerQueue, QueueArguments>()
@@ -45,7 +52,8 @@ export class RabbitQueueRules implements QueueRules {
   readonly #blocked = new WeakSet<QueueConsumer>()
   #lastSequence = 0
 
-  constructor(sim: SimulationContext, broker: SimulatedBroker) {
+  constructor(sim: SimulationContext, broker: SimulatedBroker, followsRabbitMq3: boolean) {
+    this.followsRabbitMq3 = followsRabbitMq3
     this.#sim = sim
     this.#broker = broker
   }
@@ -54,8 +62,13 @@ export class RabbitQueueRules implements QueueRules {
     return this.#arguments.get(queue) ?? noArguments
   }
 
-  setArguments(queue: BrokerQueue, args: QueueArguments): void {
+  setArguments(queue: BrokerQueue, args: QueueArguments, declaration: WarningSite): void {
     this.#arguments.set(queue, args)
+    if (!isQuorum(args) || this.followsRabbitMq3) return
+    const insert = (message: QueuedMessage, rank: number): void =>
+      this.#insertAhead(queue, message, rank)
+    const context = { sim: this.#sim, broker: this.#broker, queue, args, declaration, insert }
+    this.quorumQueues.set(queue, new QuorumQueue(context))
   }
 
   /** Returns the names of the queues that an exchange chooses for a message. */
@@ -71,27 +84,38 @@ export class RabbitQueueRules implements QueueRules {
   add(queue: BrokerQueue, message: QueuedMessage): boolean {
     const args = this.getArguments(queue)
     const { waiting } = queue
-    const isFull = waiting.length >= (args['x-max-length'] ?? Number.POSITIVE_INFINITY)
-    if (isFull && args['x-overflow'] === 'reject-publish') {
+    const quorum = this.quorumQueues.get(queue)
+    const maxLength = args['x-max-length'] ?? Number.POSITIVE_INFINITY
+    if (
+      args['x-overflow'] === 'reject-publish' &&
+      !(quorum?.admit(maxLength) ?? waiting.length < maxLength)
+    ) {
       this.#recordRemoval(queue, message, null, 'the queue is full and rejects new messages')
       return false
     }
-    const { expiration, priority = 0 } = (message.original as AmqpMessage)?.properties ?? {}
+    const { expiration, priority } = (message.original as AmqpMessage)?.properties ?? {}
     const ttlMs = Math.min(
       Number(expiration ?? Number.POSITIVE_INFINITY),
       args['x-message-ttl'] ?? Number.POSITIVE_INFINITY,
     )
     message.expiresAtUs = this.#sim.now + ttlMs * 1000
     if (args['x-queue-type'] === 'quorum') message.isTransient = false
-    const rank = Math.min(priority, args['x-max-priority'] ?? 0)
-    if (rank === 0) waiting.push(message)
+    const rank = Math.min(priority ?? 0, args['x-max-priority'] ?? 0)
+    if (quorum) quorum.add(message, priority)
+    else if (rank === 0) waiting.push(message)
     else this.#insertAhead(queue, message, rank)
     return true
   }
 
-  /** A quorum queue puts a message in front or, if it is rejected and has no limit, at the end. */
   requeue(delivery: MessageDelivery, reason: string): void {
     const { queue, message, attempt } = delivery
+    const quorum = this.quorumQueues.get(queue)
+    if (quorum) {
+      if (quorum.requeue(delivery, reason)) this.#removeExcess(queue)
+      else this.deadLetter(queue, message, 'delivery_limit', delivery)
+      return
+    }
+    // In RabbitMQ 3.10, every delivery counts, and without a limit a rejected message goes last.
     const { 'x-queue-type': type, 'x-delivery-limit': limit } = this.getArguments(queue)
     if (limit !== undefined && attempt > limit) {
       this.deadLetter(queue, message, 'delivery_limit', delivery)
@@ -116,6 +140,10 @@ export class RabbitQueueRules implements QueueRules {
     const hasCapacity = ({ inFlight, concurrency }: QueueConsumer) => inFlight < concurrency
     // A message whose time to live is 0 can still go to a consumer that is ready for it.
     this.#removeExpired(queue, this.#sim.now - 1)
+    if (this.getArguments(queue)['x-single-active-consumer']) {
+      const [active] = consumers
+      return active && waiting.length > 0 && hasCapacity(active) ? active : null
+    }
     if (consumers.every(({ driver }) => driver === undefined))
       return waiting.length === 0 ? null : selectNextConsumer(queue)
     for (const consumer of consumers.filter(hasCapacity))
@@ -176,26 +204,33 @@ export class RabbitQueueRules implements QueueRules {
     if (exchange === undefined) return
     const unixSeconds = Math.floor((runEpochMs + now / 1000) / 1000)
     const death = { queue: queue.name, reason, unixSeconds }
-    const original = createDeadLetter(toAmqpMessage(message), death, args)
+    const original = createDeadLetter(toAmqpMessage(message), death, args, this.followsRabbitMq3)
     const died = { queue: queue.name, attempts: message.attempts, because: why }
     const headers = getMessageHeaders(original.properties)
     const isTransient = original.properties.deliveryMode !== persistentDeliveryMode
     const copy = { ...message, original, headers, died, isTransient, key: original.routingKey }
-    // The target can be the queue that is being dispatched, so the copy arrives in another event.
-    const publish = (): void => {
-      if (core.isDown) return
-      for (const name of this.route(original)) {
-        if (isDeadLetterCycle(original, name)) continue
+    const reached = new Set<string>()
+    const publish = (): boolean => {
+      if (core.isDown) return false
+      const targets = this.route(original).filter((name) => !isDeadLetterCycle(original, name))
+      for (const name of targets.filter((target) => !reached.has(target))) {
         deliveries.routed(message, name)
-        core.enqueue({ ...copy, name, attempts: 0 })
+        if (core.put(core.queue(name), { ...copy, name, attempts: 0, failures: 0 }))
+          reached.add(name)
       }
+      return targets.length > 0 && targets.every((name) => reached.has(name))
     }
-    scheduler.add(now, ScheduledActionCode.callback, null, publish, null, 0, 0)
+    // The target can be the queue that is being dispatched, so the copy arrives in another event.
+    if (retainsDeadLetters(args)) this.quorumQueues.get(queue)!.retain(publish)
+    else scheduler.add(now, ScheduledActionCode.callback, null, () => void publish(), null, 0, 0)
   }
 
   /** Deletes the messages that are waiting in a queue, and returns their number. */
   purge(queue: BrokerQueue, why: string): number {
     const { waiting } = queue
+    const delayed = this.quorumQueues.get(queue)?.delayed
+    for (const message of delayed ?? []) waiting.push(message)
+    delayed?.clear()
     const count = waiting.length
     while (waiting.length > 0) this.#recordRemoval(queue, waiting.shift()!, null, why)
     return count

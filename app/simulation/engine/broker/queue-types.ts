@@ -17,6 +17,8 @@ export interface QueuedMessage {
   readonly request: number
   /** The number of deliveries so far. */
   attempts: number
+  /** In a quorum queue, the number of deliveries that count toward its limit. */
+  failures?: number
   /** The message's sequence number in its queue, assigned when it is enqueued. */
   sequence: number
   /** For a message in a dead-letter queue, the reason that it is there. */

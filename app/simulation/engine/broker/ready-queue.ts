@@ -54,6 +54,10 @@ export class ReadyQueue<M extends Sequenced> {
     return this.#requeued.at(-1) ?? (this.#fresh.length > 0 ? this.#fresh.at(0) : undefined)
   }
 
+  get last(): M | undefined {
+    return this.#fresh.length > 0 ? this.#fresh.at(this.#fresh.length - 1) : this.#requeued[0]
+  }
+
   /** Removes the matching messages and preserves the order of the others. */
   removeWhere(shouldRemove: (message: M) => boolean): void {
     const remaining = this.list().filter((message) => !shouldRemove(message))

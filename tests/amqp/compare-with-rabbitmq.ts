@@ -1,0 +1,68 @@
+/** Executes the same operations in the simulation and on a RabbitMQ server. */
+import { readFileSync } from 'node:fs'
+import amqp from 'amqplib'
+import { beforeAll, expect, test } from 'vitest'
+import type { useAmqpLabs } from './amqp-lab.ts'
+import { executeOperations, type Operation } from './execute-operations.ts'
+import { drawOperations } from './random-operations.ts'
+import { scriptedOperations, version4Operations } from './scripted-operations.ts'
+
+const sequenceCount = Number(process.env.ORRERY_AMQP_SEQUENCES ?? 20)
+const executor = readFileSync(new URL('./execute-operations.ts', import.meta.url), 'utf8')
+
+/** Defines the tests. RabbitMQ 3 is compared with the rules that archived revisions keep. */
+export function compareWithRabbitMq(
+  run: ReturnType<typeof useAmqpLabs>,
+  getUrl: () => string,
+): void {
+  let lastPrefix = 0
+  let version = ''
+  beforeAll(async () => {
+    const client = await amqp.connect(getUrl())
+    version = client.connection.serverProperties.version
+    await client.close()
+  })
+
+  /** If RabbitMQ's result differs, it gets more time after each operation, in case it was slow. */
+  async function compare(operations: readonly Operation[]): Promise<void> {
+    const addPrefix = (prefix: string) => JSON.stringify(operations).replaceAll('$', prefix)
+    const app = `import { log } from 'orrery'
+${executor}
+for (const line of await executeOperations('amqp://rabbitmq', ${addPrefix('s000.')}, 0)) log(line)`
+    const simulation = version.startsWith('3.') ? 7 : undefined
+    const { result, texts: logged } = await run({
+      services: { app },
+      calls: 0,
+      endMs: 60_000,
+      simulation,
+    })
+    // RabbitMQ 4.3 added this header.
+    const lacksHeader = /^4\.[0-2]\./.test(version)
+    const texts = logged.map((line) =>
+      lacksHeader ? line.replace(/"x-acquired-count":\d+,?/, '') : line,
+    )
+    expect(result).toMatchObject({ error: null, uncaught: [] })
+    let real: string[] = []
+    for (const quietMs of [0, 20, 150]) {
+      const prefix = `s${(++lastPrefix).toString(36).padStart(3, '0')}.`
+      const lines = await executeOperations(getUrl(), JSON.parse(addPrefix(prefix)), quietMs)
+      real = lines.map((line) => line.replaceAll(prefix, 's000.'))
+      if (real.join() === texts.join()) break
+    }
+    expect(texts).toEqual(real)
+  }
+
+  test.each(Object.keys(scriptedOperations))('agrees on %s', (name) =>
+    compare(scriptedOperations[name]!),
+  )
+
+  test.each(Array.from({ length: sequenceCount }, (_, index) => index + 1))(
+    'agrees on the random sequence %i',
+    (seed) => compare(drawOperations(seed, 100)),
+  )
+
+  test.for(Object.keys(version4Operations))('agrees on %s', (name, { skip }) => {
+    skip(version.startsWith('3.'), 'This rule needs RabbitMQ 4.')
+    return compare(version4Operations[name]!)
+  })
+}
