@@ -40,6 +40,8 @@ export interface QueueEntry extends Lifetime {
   readonly deliveries: number
   /** The instance that has not yet acknowledged the message. Absent if the message is ready. */
   readonly consumer?: string
+  /** Set while the message waits for a retry, so that it is neither ready nor unacknowledged. */
+  readonly isDelayed?: true
 }
 
 export interface QueueHistory extends Lifetime {

@@ -31,7 +31,7 @@ const outageRetryMs = 100
 
 export class QuorumQueue {
   /** The returned messages that wait for their retry. */
-  readonly delayed = new Set<QueuedMessage>()
+  readonly #delayed = new Set<QueuedMessage>()
   /** The dead letters that a target has yet to accept. They count toward the maximum length. */
   #retainedCount = 0
   readonly #context: QuorumContext
@@ -108,30 +108,44 @@ export class QuorumQueue {
   }
 
   /** Keeps a dead letter until `publish` reports that all of its targets have accepted it. */
-  retain(publish: () => boolean): void {
+  retain(message: QueuedMessage, publish: () => boolean): void {
     const { broker, queue } = this.#context
     const attempt = (): void => {
       if (broker.core.queues.get(queue.name) !== queue) return
       if (broker.core.isDown) this.#schedule(outageRetryMs, attempt)
-      else if (publish()) this.#retainedCount--
-      else {
+      else if (publish()) {
+        this.#retainedCount--
+        broker.core.observer?.messageRemoved(message)
+      } else {
         this.#warn('retainedDeadLetter')
         this.#schedule(deadLetterRetryMs, attempt)
       }
     }
     this.#retainedCount++
+    broker.core.observer?.messageDelayed(queue, message)
     this.#schedule(0, attempt)
   }
 
+  /** Makes the delayed messages ready, so that a purge includes them. */
+  endDelays(): void {
+    for (const message of this.#delayed) this.#endDelay(message)
+  }
+
+  #endDelay(message: QueuedMessage): void {
+    if (!this.#delayed.delete(message)) return
+    this.#context.broker.core.observer?.messageRemoved(message)
+    this.#context.insert(message, returnedRank)
+  }
+
   #delay(message: QueuedMessage, delayMs: number): void {
-    const { broker, queue, args, declaration, insert } = this.#context
+    const { broker, queue, args, declaration } = this.#context
     if (message.failures! > 1 && !('x-delayed-retry-max' in args))
       warnAboutQueueLimit(declaration, queue.name, 'noMaximumDelay')
     this.#warn('delayedRetry')
-    this.delayed.add(message)
+    this.#delayed.add(message)
+    broker.core.observer?.messageDelayed(queue, message)
     this.#schedule(delayMs, () => {
-      if (!this.delayed.delete(message)) return
-      insert(message, returnedRank)
+      this.#endDelay(message)
       broker.core.dispatch(queue)
     })
   }

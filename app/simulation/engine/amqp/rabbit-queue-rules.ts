@@ -221,16 +221,14 @@ export class RabbitQueueRules implements QueueRules {
       return targets.length > 0 && targets.every((name) => reached.has(name))
     }
     // The target can be the queue that is being dispatched, so the copy arrives in another event.
-    if (retainsDeadLetters(args)) this.quorumQueues.get(queue)!.retain(publish)
+    if (retainsDeadLetters(args)) this.quorumQueues.get(queue)!.retain(copy, publish)
     else scheduler.add(now, ScheduledActionCode.callback, null, () => void publish(), null, 0, 0)
   }
 
   /** Deletes the messages that are waiting in a queue, and returns their number. */
   purge(queue: BrokerQueue, why: string): number {
     const { waiting } = queue
-    const delayed = this.quorumQueues.get(queue)?.delayed
-    for (const message of delayed ?? []) waiting.push(message)
-    delayed?.clear()
+    this.quorumQueues.get(queue)?.endDelays()
     const count = waiting.length
     while (waiting.length > 0) this.#recordRemoval(queue, waiting.shift()!, null, why)
     return count

@@ -3,6 +3,7 @@ import type {
   Lifetime,
   NamedValues,
   PartitionHistory,
+  QueueEntry,
   QueueHistory,
 } from '../../../model/trace/store-history.ts'
 import { formatValue } from '../../../model/trace/text/format-value.ts'
@@ -56,13 +57,29 @@ export class BrokerContentRecorder implements BrokerObserver {
   }
 
   messageAdded(queue: BrokerQueue, message: QueuedMessage, consumer?: QueueConsumer): void {
+    this.#addEntry(
+      queue,
+      message,
+      consumer ? { consumer: (consumer as BrokerSubscriber).instance.name } : {},
+    )
+  }
+
+  messageDelayed(queue: BrokerQueue, message: QueuedMessage): void {
+    this.#addEntry(queue, message, { isDelayed: true })
+  }
+
+  #addEntry(
+    queue: BrokerQueue,
+    message: QueuedMessage,
+    state: Pick<QueueEntry, 'consumer' | 'isDelayed'>,
+  ): void {
     const history = this.#queues.get(queue)
     if (history === undefined || this.#log.isFull) return
     const entry = {
       message: this.#storeMessage(message),
       sequence: message.sequence,
       deliveries: message.attempts,
-      ...(consumer && { consumer: (consumer as BrokerSubscriber).instance.name }),
+      ...state,
       from: this.#log.begin(),
     }
     history.entries.push(entry)

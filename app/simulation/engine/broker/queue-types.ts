@@ -145,6 +145,8 @@ export interface BrokerObserver {
   queueDeleted(queue: BrokerQueue): void
   /** With a consumer, the message is unacknowledged. Otherwise, it is ready. */
   messageAdded(queue: BrokerQueue, message: QueuedMessage, consumer?: QueueConsumer): void
+  /** The queue holds the message back until it retries its delivery or its dead letter. */
+  messageDelayed(queue: BrokerQueue, message: QueuedMessage): void
   messageRemoved(message: QueuedMessage): void
   logCreated(topic: string, partitionCount: number): void
   recordAppended(topic: string, record: QueuedMessage): void

@@ -11,7 +11,7 @@ import { getRowTimeUs } from '../../../workspace/current-run/run-state.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { DataSection, ExpandableRow, ItemTable } from './DataSection.tsx'
 import { MessageDetails } from './MessageDetails.tsx'
-import { findPeakUs, readPartition, readQueue } from './read-stores.ts'
+import { findPeakUs, getQueueState, readPartition, readQueue } from './read-stores.ts'
 
 const brokerColor = 'var(--ink3)'
 
@@ -28,12 +28,13 @@ export function QueueSection({ queue, messages, now }: SectionProps & { queue: Q
     return new Set(events.filter((event) => event <= trace.count).map((event) => trace.name(event)))
   }, [queue, messages, trace])
   const entries = readQueue(queue, now)
-  const ready = entries.filter(({ consumer }) => consumer === undefined).length
+  const counts = { ready: 0, unacknowledged: 0, delayed: 0 }
+  for (const entry of entries) counts[getQueueState(entry)]++
   return (
     <DataSection
       name={queue.name}
       kind={t('stores.queue')}
-      summary={t('stores.queueCounts', { ready, unacknowledged: entries.length - ready })}
+      summary={t('stores.queueCounts', counts)}
       color={brokerColor}
       matches={({ queues, exchange = '' }) => queues?.includes(queue.name) || sources.has(exchange)}
       rowCount={entries.length}
@@ -45,9 +46,7 @@ export function QueueSection({ queue, messages, now }: SectionProps & { queue: Q
           <ItemTable columns={[t('stores.id'), t('stores.state'), t('stores.body')]}>
             {entries.slice(0, maxRows).map((entry) => {
               const message = messages[entry.message]!
-              const state = t(
-                entry.consumer === undefined ? 'stores.ready' : 'stores.unacknowledged',
-              )
+              const state = t(`stores.${getQueueState(entry)}`)
               return (
                 <ExpandableRow key={entry.message} name={message.id} cells={[state, message.body]}>
                   <MessageDetails message={message} entry={entry} />

@@ -17,9 +17,17 @@ export function listExisting<T extends Lifetime>(items: readonly T[], now: Store
   return items.filter(({ from, until }) => hasOccurred(from, now) && !hasOccurred(until, now))
 }
 
-/** Lists the unacknowledged messages, and then the ready ones in the order of delivery. */
+const queueStates = ['unacknowledged', 'ready', 'delayed'] as const
+type QueueState = (typeof queueStates)[number]
+
+export function getQueueState({ consumer, isDelayed }: QueueEntry): QueueState {
+  if (isDelayed) return 'delayed'
+  return consumer === undefined ? 'ready' : 'unacknowledged'
+}
+
+/** Lists the messages by their state, and the ready ones in the order of delivery. */
 export function readQueue({ entries }: QueueHistory, now: StoreMoment): QueueEntry[] {
-  const rank = ({ consumer }: QueueEntry) => Number(consumer === undefined)
+  const rank = (entry: QueueEntry) => queueStates.indexOf(getQueueState(entry))
   return listExisting(entries, now).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
 }
 
