@@ -5,6 +5,7 @@ import { EventKind } from '../../app/model/trace/format.ts'
 import { findMessageSendRow } from '../../app/model/trace/message-endpoints.ts'
 import type { StoreHistory } from '../../app/model/trace/store-history.ts'
 import {
+  getQueueState,
   listExisting,
   readCache,
   readPartition,
@@ -171,4 +172,20 @@ test('cache keys and TTLs agree with PTTL, also with a skewed clock and after a 
     }
   }
   expect(caches[0]!.keys[1]).toMatchObject({ type: 'hash', size: 1, text: 'f: 1' })
+})
+
+test('a quorum queue lists a delayed retry and a dead letter that has no target', async () => {
+  const { marks, queues } = await record(
+    "import amqp from 'amqplib'",
+    `const channel = await (await amqp.connect('amqp://broker')).createChannel()
+    await channel.assertQueue('jobs', { deadLetterExchange: 'missing', overflow: 'reject-publish', arguments: {
+      'x-queue-type': 'quorum', 'x-dead-letter-strategy': 'at-least-once',
+      'x-delayed-retry-type': 'all', 'x-delayed-retry-min': 150 } })
+    const look = async () => { await sleep(100); mark(); await sleep(1) }
+    channel.sendToQueue('jobs', Buffer.from('a'))
+    channel.nack(await channel.get('jobs')); await look(); await look()
+    channel.reject(await channel.get('jobs'), false); await look()`,
+  )
+  const states = marks.map((now) => readQueue(queues[0]!, now).map(getQueueState))
+  expect(states).toEqual([['delayed'], ['ready'], ['delayed']])
 })
