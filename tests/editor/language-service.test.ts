@@ -86,6 +86,11 @@ describe('packages', () => {
     expect(await check(librarySnippets[name]!, allPackages)).toEqual([])
   })
 
+  test('does not ask for types in CommonJS code', async () => {
+    const code = "require('express')().get('/', (req, res) => res.send(req.url + typo))"
+    expect(await check(code, allPackages)).toEqual([expect.stringContaining('typo')])
+  })
+
   test('declares only the available parts of Node.js, without errors', async () => {
     expect(await check(nodeSnippet, allPackages)).toEqual([])
     const file = 'file:///node_modules/orrery/node.d.ts'

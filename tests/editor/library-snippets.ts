@@ -33,6 +33,21 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     const aborted = await policy.execute(({ signal }) => signal.aborted)
     // @ts-expect-error
     aborted satisfies string`,
+  cors: `
+    import cors from 'cors'
+    cors({ origin: ['https://shop.example'] })
+    // @ts-expect-error
+    cors({ maxAge: 'long' })`,
+  dotenv: `
+    import dotenv from 'dotenv'
+    dotenv.config({ quiet: true })
+    // @ts-expect-error
+    dotenv.config({ quiet: 1 })`,
+  pino: `
+    import pino from 'pino'
+    pino().child({ id: 1 }).info('ready')
+    // @ts-expect-error
+    pino().shout('ready')`,
   dataloader: `
     import DataLoader from 'dataloader'
     const loader = new DataLoader(async (ids: readonly number[]) => ids.map(String))

@@ -68,6 +68,7 @@ test('reports the obstacles of all files at once', async () => {
     'worker.js': "require('./lib/a')\nrequire('jsonwebtoken')",
   }
   const { result, spec } = await run(files, { app: {}, worker: {} })
+  expect(result.error!.message.match(/A service can import/g)).toHaveLength(1)
   expect(formatProblemLine(result.error!, spec).split('\n')).toEqual(
     [
       /app\.js:1:.*express\.json/,
@@ -76,7 +77,6 @@ test('reports the obstacles of all files at once', async () => {
       /lib\/a\.js:3:.*Use 'redis'/,
       /app\.js:4:.*module\.exports/,
       /worker\.js:2:.*Use 'jose'/,
-      /^A service can import/,
     ].map((pattern) => expect.stringMatching(pattern)),
   )
 })

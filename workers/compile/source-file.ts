@@ -120,11 +120,14 @@ export const packageListIntroduction =
 /** Combines compile errors into one problem, which has the location of the first. */
 export function combineProblems(problems: readonly RunProblem[]): RunProblem | null {
   const all = problems.flatMap((problem) => problem.parts ?? problem)
-  const parts = [...new Map(all.map((part) => [part.message, part])).values()]
+  const getAdvice = ({ message }: RunProblem): string =>
+    message.split(` ${packageListIntroduction}`)[0]!
+  const withList = all.findLast((part) => part.message !== getAdvice(part))
+  const byAdvice = new Map(
+    all.map((part) => [getAdvice(part), { ...part, message: getAdvice(part) }]),
+  )
+  if (withList !== undefined) byAdvice.set(getAdvice(withList), withList)
+  const parts = [...byAdvice.values()]
   if (parts.length <= 1) return parts[0] ?? null
-  const texts = parts.map(({ message }) => message.split(` ${packageListIntroduction}`))
-  const packages = texts.find((text) => text.length > 1)?.[1]
-  const lines = texts.map(([advice]) => advice)
-  if (packages !== undefined) lines.push(packageListIntroduction + packages)
-  return { ...parts[0]!, message: lines.join('\n'), parts }
+  return { ...parts[0]!, message: parts.map(({ message }) => message).join('\n'), parts }
 }

@@ -448,8 +448,8 @@ declare module 'node:querystring' {
   function stringify(values: object): string
 }
 declare module 'node:url' {
-  const URL: typeof globalThis.URL
-  const URLSearchParams: typeof globalThis.URLSearchParams
+  const URL: new (url: string, base?: string | URL) => URL
+  const URLSearchParams: new (query?: string | Record<string, string>) => URLSearchParams
   function parse(url: string, parsesQuery?: boolean): Record<string, any>
   function format(url: object): string
 }

@@ -35,6 +35,7 @@ export function warnAboutMissingMembers(
 ): object {
   for (const name of names.split(' ')) {
     Object.defineProperty(prototype, name, {
+      configurable: true,
       get: () =>
         warnAtRunningCode(
           `In the simulation, ${owner} has no '${name}', although it does in Node.js. ${advice}`,

@@ -1,7 +1,7 @@
 import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
 import type { NewException } from '../../../app/analysis/compare/new-exception.ts'
 import type { RunResult } from '../../../app/model/protocol/run-types.ts'
-import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
+import { isCheckViolated, type RunProblem } from '../../../app/model/protocol/run-types.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
@@ -90,7 +90,9 @@ export function VerdictIcon({ findings }: { findings: RunFindings }) {
   return <Icon name={status === 'passed' && hasErrors ? 'warning' : icon} size={14} />
 }
 
-function Exception({ message, file, line, count, cause }: NewException) {
+function Exception(exception: NewException & Pick<RunProblem, 'parts'>) {
+  const { message, file, line, count, cause, parts } = exception
+  if (parts) return parts.map((part) => <Exception key={part.message} {...part} count={1} />)
   return (
     <p className="edit-exception">
       {file && line ? (

@@ -52,11 +52,7 @@ function formatProblemLocation(problem: RunProblem): string {
  */
 export function formatProblemLine(problem: RunProblem, sources?: SourceSelection): string {
   const { file, line, message, parts } = problem
-  if (parts !== undefined) {
-    const formatPart = (text: string, index: number): string =>
-      parts[index] ? formatProblemLine({ ...parts[index], message: text }, sources) : text
-    return message.split('\n').map(formatPart).join('\n')
-  }
+  if (parts !== undefined) return parts.map((part) => formatProblemLine(part, sources)).join('\n')
   if (file === undefined) return message
   const path = sources === undefined ? file : resolveSourcePath(sources, file)
   const place = formatProblemLocation({ ...problem, file: path })

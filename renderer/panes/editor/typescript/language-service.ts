@@ -40,7 +40,12 @@ export class LabLanguageService extends TypeScriptWorker {
 
   override async getSemanticDiagnostics(file: string) {
     await this.#loadImportedLibraries()
-    return super.getSemanticDiagnostics(file)
+    const diagnostics = await super.getSemanticDiagnostics(file)
+    // CommonJS code is JavaScript, so a missing type is not a mistake. The codes from 7000 to 7099
+    // report an implicit `any`, and 18046 reports the use of a caught error.
+    const isCommonJs = /\brequire\(['"]|\bmodule\.exports\b/.test(this._getScriptText(file) ?? '')
+    const needsType = (code: number): boolean => (code >= 7000 && code < 7100) || code === 18046
+    return isCommonJs ? diagnostics.filter(({ code }) => !needsType(code)) : diagnostics
   }
 
   async getCodeWarnings(file: string): Promise<CodeWarning[]> {

@@ -2,6 +2,7 @@
 import { getReasonPhrase } from '../../../../model/trace/http-message-payloads.ts'
 import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
 import { knownMethods, maxHeaderBytes } from '../../sdk/http-protocol-rules.ts'
+import { copyFunctions } from '../copy-functions.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import { createUnsupportedExports } from '../unsupported-api-errors.ts'
 import { defineAgent, type HttpAgent } from './agent.ts'
@@ -74,8 +75,7 @@ export function createHttpModule(context: BuiltinModuleContext): object {
     ServerResponse,
     Server: createServer,
     createServer,
-    validateHeaderName,
-    validateHeaderValue,
+    ...copyFunctions({ validateHeaderName, validateHeaderValue }),
     maxHeaderSize: maxHeaderBytes,
     METHODS: [...knownMethods],
     STATUS_CODES: listStatusTexts(),

@@ -49,10 +49,6 @@ const missingMembers =
   'joinDuplicateHeaders keepAlive keepAliveInitialDelay keepAliveTimeoutBuffer listen maxHeaderSize ' +
   'noDelay pauseOnConnect rejectNonStandardBodyWrites requireHostHeader shouldUpgradeCallback'
 
-const serverPrototype = Object.freeze(
-  warnAboutMissingMembers({}, 'a server', missingMembers, 'It does not model TCP connections.'),
-)
-
 const createNotRunningError = (): Error =>
   Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' })
 
@@ -88,7 +84,6 @@ export function createHttpServer(
     })
   }
   const server = {
-    __proto__: serverPrototype,
     address: () => (state.isListening ? address : null),
     get listening(): boolean {
       return state.isListening
@@ -145,6 +140,7 @@ export function createHttpServer(
     }
     Object.defineProperty(server, name, { get: () => current, set, configurable: true })
   }
+  warnAboutMissingMembers(server, 'a server', missingMembers, 'It does not model TCP connections.')
   httpServerStates.set(server, state)
   const listen = (
     app: object,

@@ -1,5 +1,6 @@
 /** The parts of `node:path` that bundled packages use. The working directory is `/`. */
 import { createNodeArgumentTypeError } from '../../globals/node-errors.ts'
+import { copyFunctions } from '../copy-functions.ts'
 
 function checkPath(path: unknown): string {
   if (typeof path !== 'string') throw createNodeArgumentTypeError('path', 'of type string', path)
@@ -33,10 +34,11 @@ function relative(from: string, to: string): string {
   return [...source.slice(common).fill('..'), ...target.slice(common)].join('/')
 }
 
-export const createPathModule = () => ({
-  basename,
-  extname,
-  isAbsolute,
-  relative,
-  resolve: (...paths: string[]): string => `/${resolveSegments(...paths).join('/')}`,
-})
+export const createPathModule = () =>
+  copyFunctions({
+    basename,
+    extname,
+    isAbsolute,
+    relative,
+    resolve: (...paths: string[]): string => `/${resolveSegments(...paths).join('/')}`,
+  })

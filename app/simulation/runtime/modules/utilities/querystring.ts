@@ -1,5 +1,6 @@
 /** Implements `node:querystring`. */
 import { installedGlobals } from '../../globals/installed-globals.ts'
+import { copyFunctions } from '../copy-functions.ts'
 
 interface ParseOptions {
   readonly maxKeys?: number
@@ -60,11 +61,12 @@ export function formatQuery(
   return pairs.map((pair) => pair.join(assignment || '=')).join(separator || '&')
 }
 
-export const createQueryStringModule = () => ({
-  parse: parseQuery,
-  decode: parseQuery,
-  stringify: formatQuery,
-  encode: formatQuery,
-  escape: (text: string): string => encodeURIComponent(text),
-  unescape: decode,
-})
+export const createQueryStringModule = () =>
+  copyFunctions({
+    parse: parseQuery,
+    decode: parseQuery,
+    stringify: formatQuery,
+    encode: formatQuery,
+    escape: (text: string): string => encodeURIComponent(text),
+    unescape: decode,
+  })

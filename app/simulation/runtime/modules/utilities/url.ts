@@ -2,6 +2,7 @@
 import { installedGlobals } from '../../globals/installed-globals.ts'
 import { createNodeArgumentTypeError } from '../../globals/node-errors.ts'
 import { URLSearchParams } from '../../globals/url-search-params.ts'
+import { copyFunctions } from '../copy-functions.ts'
 import { createUnsupportedExports } from '../unsupported-api-errors.ts'
 import { formatQuery, parseQuery } from './querystring.ts'
 
@@ -64,6 +65,5 @@ export const createUrlModule = () => ({
   ),
   URL: installedGlobals.URL,
   URLSearchParams,
-  parse,
-  format,
+  ...copyFunctions({ parse, format }),
 })

@@ -30,7 +30,7 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
   }
   const exports = {
     format: (...parts: unknown[]): string => formatMessage(parts),
-    inspect: formatNestedLogValue,
+    inspect: (value: unknown): string => formatNestedLogValue(value),
     inherits: (child: Task, parent: Task): void =>
       Object.setPrototypeOf(child.prototype, parent.prototype),
     promisify: Object.assign(promisify, { custom }),
