@@ -25,9 +25,12 @@ export const customLabMethods = {
     says: 'Creates a custom lab with one service and one scenario, and returns its ID and folder.',
   },
   copyLab: {
-    params: labParams.extend({ revision: revisionSchema.optional() }),
+    params: labParams.extend({
+      revision: revisionSchema.optional(),
+      keepsWorkspaces: z.boolean().optional(),
+    }),
     result: z.object({ lab: labIdSchema, folder: z.string() }),
-    says: 'Copies a lab, including the user’s edits, into a custom lab and returns its ID and folder.',
+    says: 'Copies a lab, including the user’s edits, into a custom lab and returns its ID and folder. The edits of the default workspace replace the files in `services/`, or with `keepsWorkspaces`, they remain edits of their variant.',
   },
   saveLabFile: {
     params: z.strictObject({

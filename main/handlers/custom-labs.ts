@@ -9,6 +9,7 @@ import type { ConsentManager } from '../consent/consent.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import { readAnswers } from '../labs/workspaces/answer-workspace.ts'
+import { findWorkspaceOrigin } from '../labs/workspaces/workspace-origin.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
 export function createCustomLabHandlers(
@@ -31,7 +32,7 @@ export function createCustomLabHandlers(
         consent.releaseLab(created.lab)
         return created
       }),
-    copyLab: ({ lab, revision }) =>
+    copyLab: ({ lab, revision, keepsWorkspaces }) =>
       labService.runSerially(async () => {
         const original = await labService.workspaces.open(lab, { revision })
         if (original.lab.challenge)
@@ -44,10 +45,15 @@ export function createCustomLabHandlers(
         // An edit of a file that the lab lacks cannot be reviewed, so a pending one is not copied.
         const pending = consent.inspectWorkspace(original.name, edits)
         const approved = Object.entries(edits).filter(([file]) => !(file in pending))
-        const copy = await customLabs.copy(original.lab.files, Object.fromEntries(approved), (id) =>
+        const services = keepsWorkspaces ? {} : Object.fromEntries(approved)
+        const copy = await customLabs.copy(original.lab.files, services, (id) =>
           files.hasDataFor(id),
         )
         consent.releaseLab(copy.lab)
+        if (keepsWorkspaces && approved.length > 0) {
+          await files.saveOrigin(copy.lab, findWorkspaceOrigin(original, edits))
+          await Promise.all(approved.map(([file, text]) => files.saveEdit(copy.lab, file, text)))
+        }
         await Promise.all(
           answers.flatMap(({ exercise }, index) => {
             const workspace = getAnswerWorkspaceName(copy.lab, 1, exercise.id)

@@ -47,8 +47,8 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
 
   await new AppPageObject(page).chooseInLabMenu('Copy this lab')
   await expect(page.getByRole('heading', { name: / \(copy\)/, level: 1 })).toBeVisible()
-  const copy = path.join(data, 'labs', 'my-bounded-contexts')
-  expect(readFileSync(path.join(copy, 'services', 'ordering.ts'), 'utf8')).toBe(solved)
+  const copy = path.join(data, 'workspace', 'my-bounded-contexts')
+  expect(readFileSync(path.join(copy, 'ordering.ts'), 'utf8')).toBe(solved)
   await new AppPageObject(page).showPage('Labs')
   await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Your labs')
 

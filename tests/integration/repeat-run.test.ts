@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { ApiParams } from '../../app/contract/api.ts'
 import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
+import type { WorkspaceId } from '../../app/contract/workspace-id.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { editFile, replaceLabFiles } from '../../renderer/base/store/edit-code.ts'
 import { labStore } from '../../renderer/base/store/lab.ts'
@@ -29,6 +30,7 @@ import { flashcardStore } from '../../renderer/screens/study/flashcard-store.ts'
 import type { RunHandle } from '../../renderer/workspace/current-run/run-handle.ts'
 import type { RunState } from '../../renderer/workspace/current-run/run-state.ts'
 import { runStore } from '../../renderer/workspace/current-run/run-store.ts'
+import { copyOpenLab } from '../../renderer/workspace/custom-labs/copy-open-lab.ts'
 import { runInBackground } from '../../renderer/workspace/replay/background-run.ts'
 import { replayStore } from '../../renderer/workspace/replay/replay-verification-store.ts'
 import { createBranchRequest } from '../../renderer/workspace/run-history/branch-run.ts'
@@ -198,6 +200,18 @@ describe.each<[string, () => Promise<void>, string]>([
     else expect(replayed).toBe(fingerprint)
   })
 })
+
+test.each<WorkspaceId>(['variant:naive', 'variant:pattern', 'exercise:fix', experiment])(
+  'a copy of the lab repeats the run of %s',
+  async (workspace) => {
+    await openLab({ lab, workspace, seed: 7 })
+    const { result } = await finish(startNextRun())
+    await copyOpenLab()
+    const copied = await finish(startNextRun())
+    expect(copied.spec).toMatchObject({ lab: expect.stringMatching(/^my-/), workspace, seed: 7 })
+    expect(copied.result?.fingerprint).toBe(result?.fingerprint)
+  },
+)
 
 test('a caller learns whether its run was superseded or refused', async () => {
   await openLab({ lab, variant: 'naive' })

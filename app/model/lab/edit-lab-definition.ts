@@ -95,6 +95,41 @@ export function declareService(source: string, name: string): string | null {
   return findEntry(services, name) ? source : appendEntry(source, services, formatNewService(name))
 }
 
+const getValueRange = ({ value }: ObjectEntry): { start: number; end: number } => ({
+  start: value[0]!.start,
+  end: value.at(-1)!.end,
+})
+
+/** Returns the code of an option that a service's own entry sets, such as `3` for `replicas`. */
+export function readServiceOption(source: string, name: string, option: string): string | null {
+  const service = findEntry(findSection(source, 'services'), name)
+  const entry = service && findEntry(parseWholeObject(service.value), option)
+  if (!entry?.value[0]) return null
+  const { start, end } = getValueRange(entry)
+  return source.slice(start, end)
+}
+
+/** Sets an option of one service, even if it shares its other options with another service. */
+export function setServiceOption(
+  source: string,
+  name: string,
+  option: string,
+  value: number | boolean,
+): string | null {
+  const service = findEntry(findSection(source, 'services'), name)
+  if (!service?.value[0]) return null
+  const text = `${option}: ${value}`
+  const replaceEntry = ({ tokens }: ObjectEntry, code: string): string =>
+    replaceRanges(source, [{ start: tokens[0]!.start, end: tokens.at(-1)!.end, text: code }])
+  const options = parseWholeObject(service.value)
+  if (options === null) {
+    const { start, end } = getValueRange(service)
+    return replaceEntry(service, `${formatKey(name)}: { ...${source.slice(start, end)}, ${text} }`)
+  }
+  const existing = findEntry(options, option)
+  return existing ? replaceEntry(existing, text) : appendEntry(source, options, text)
+}
+
 export function renameServiceEntry(source: string, name: string, newName: string): string | null {
   const { tokens } = findEntry(findSection(source, 'services'), name) ?? {}
   if (tokens === undefined) return null

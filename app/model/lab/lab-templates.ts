@@ -43,6 +43,19 @@ handle('greet', async ({ n }: { n: number }) => {
 })
 `
 
+export const createHttpServiceTemplate = (service: string): string =>
+  `import { serve } from '@hono/node-server'
+import { Hono } from 'hono'
+
+const app = new Hono()
+
+// Another service calls this route with:
+// await fetch('http://${service}/hello')
+app.get('/hello', (c) => c.json({ message: 'Hello from ${service}' }))
+
+serve({ fetch: app.fetch, port: 3000 })
+`
+
 const checks = `import { sometimes } from 'orrery'
 
 // Checks inspect a finished run. Use always(…) for an invariant and eventually(…) for the end state.

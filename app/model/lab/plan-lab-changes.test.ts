@@ -15,6 +15,7 @@ import {
   planRenameModule,
   planRenameScenario,
   planRenameService,
+  planSetReplicas,
 } from './plan-lab-changes.ts'
 
 const definition = `const brace = /[}'"]/
@@ -151,4 +152,18 @@ test('adding and then removing an entry restores the definition of every shipped
     expect(compact(removeEntry(withScenario, 'scenarios', 'added'))).toBe(compact(source))
   }
   expect(editable / labs.length).toBeGreaterThan(0.9)
+})
+
+test.each([
+  ['api: {}', 'api: { replicas: 3 }'],
+  ['api: { database: true }', 'api: { database: true, replicas: 3 }'],
+  ['api: { replicas: (knobs) => knobs.n, cores: 2 }', 'api: { replicas: 3, cores: 2 }'],
+  ['api: { replicas }', 'api: { replicas: 3 }'],
+  ['api: shared, web: shared', 'api: { ...shared, replicas: 3 }, web: shared'],
+  ['api', 'api: { ...api, replicas: 3 }'],
+])('sets the replicas in `%s`', (before, after) => {
+  const define = (services: string) => ({
+    'lab.ts': `export default lab({ services: { ${services} } })`,
+  })
+  expect(planSetReplicas(define(before), 'api', 3).changes).toEqual(define(after))
 })

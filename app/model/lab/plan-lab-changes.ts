@@ -8,9 +8,10 @@ import {
   removeScenarioVariant,
   renameServiceEntry,
   setScenarioTitle,
+  setServiceOption,
 } from './edit-lab-definition.ts'
 import { isServiceCode, type LabFileMap } from './lab-files.ts'
-import { createServiceTemplate } from './lab-templates.ts'
+import { createHttpServiceTemplate, createServiceTemplate } from './lab-templates.ts'
 import {
   findModuleImports,
   findNameReferences,
@@ -25,10 +26,10 @@ export type LabFileChanges = Readonly<Record<string, string | null>>
 
 /** An edit of `lab.ts` that the user must make, because the code is not a plain object literal. */
 export interface ManualLabEdit {
-  readonly action: 'add' | 'rename' | 'remove' | 'retitle'
+  readonly action: 'add' | 'rename' | 'remove' | 'retitle' | 'configure'
   readonly section: 'services' | 'scenarios'
   readonly key: string
-  /** The entry to add, the new key, or the new title. */
+  /** The entry or option to add, the new key, or the new title. */
   readonly code: string
 }
 
@@ -72,11 +73,34 @@ function createPlan(
 /** Matches the file of a service and of its versions, in `services/` and in every variant. */
 const getServicePathPattern = (name: string) => new RegExp(`^([^/]+/)${name}((?:@[^/]+)?\\.ts)$`)
 
-export function planAddService(files: LabFileMap, name: string): LabChangePlan {
-  const after = { [`services/${name}.ts`]: createServiceTemplate(name), ...files }
+/** The service starts as an HTTP server if the lab's other services use Hono. */
+export function planAddService(
+  files: LabFileMap,
+  name: string,
+  { hasDatabase = false }: { hasDatabase?: boolean } = {},
+): LabChangePlan {
+  const usesHttp = Object.entries(files).some(
+    ([path, text]) => isServiceCode(path) && /from ['"]hono['"]/.test(text),
+  )
+  const template = usesHttp ? createHttpServiceTemplate(name) : createServiceTemplate(name)
+  const after = { [`services/${name}.ts`]: template, ...files }
   const code = formatNewService(name)
   const manualEdit = { action: 'add', section: 'services', key: name, code } as const
-  return createPlan(files, after, declareService(files['lab.ts']!, name), manualEdit)
+  const declared = declareService(files['lab.ts']!, name)
+  const definition =
+    declared && hasDatabase ? setServiceOption(declared, name, 'database', true) : declared
+  return createPlan(files, after, definition, manualEdit)
+}
+
+export function planSetReplicas(files: LabFileMap, name: string, count: number): LabChangePlan {
+  const code = `replicas: ${count}`
+  const manualEdit = { action: 'configure', section: 'services', key: name, code } as const
+  return createPlan(
+    files,
+    files,
+    setServiceOption(files['lab.ts']!, name, 'replicas', count),
+    manualEdit,
+  )
 }
 
 export function planRenameService(files: LabFileMap, name: string, newName: string): LabChangePlan {

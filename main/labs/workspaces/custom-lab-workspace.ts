@@ -1,5 +1,10 @@
 import type { LabContents } from '../../../app/contract/api.ts'
-import { isServiceCode, labDefinitionFiles } from '../../../app/model/lab/lab-files.ts'
+import {
+  isServiceCode,
+  labDefinitionFiles,
+  listServiceFileNames,
+  resolveVariantFiles,
+} from '../../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { filterFiles, LabWorkspace } from './lab-workspace.ts'
 import type { RunParams } from './workspace.ts'
@@ -20,7 +25,16 @@ export class CustomLabWorkspace extends LabWorkspace {
     return { ...this.lab.files, files, ...(original && { original }) }
   }
 
-  override getContents(): Pick<LabContents, 'definition'> {
-    return { definition: { ...this.lab.files.files } }
+  override getContents(): Pick<LabContents, 'definition' | 'copiedFrom'> {
+    const { catalogue } = this.context
+    const definition = { ...this.lab.files.files }
+    const original =
+      catalogue.findLabWithViews(definition['views.ts']) ?? catalogue.findOriginal(this.lab.id)
+    if (original === null) return { definition }
+    const services = resolveVariantFiles(original.files.files, 'pattern') ?? {}
+    return {
+      definition,
+      copiedFrom: { lab: original.id, serviceFiles: listServiceFileNames(services) },
+    }
   }
 }

@@ -192,6 +192,8 @@ export const commandTable = [
   { id: 'sdk-reference', group: 'Code', keys: ['Shift+F1'], scope: 'anywhere' },
   { id: 'next-file', group: 'Code', keys: ['Alt+PageDown'], scope: 'anywhere' },
   { id: 'previous-file', group: 'Code', keys: ['Alt+PageUp'], scope: 'anywhere' },
+  { id: 'new-service', group: 'Code', keys: [], scope: 'window' },
+  { id: 'replicas', group: 'Code', keys: [], scope: 'window' },
   { id: 'new-file', group: 'Code', keys: [], scope: 'window' },
   { id: 'delete-file', group: 'Code', keys: [], scope: 'window' },
   { id: 'reset-file', group: 'Code', keys: [], scope: 'window' },

@@ -18,6 +18,8 @@ export type DialogId =
   | 'search'
   | 'new-card'
   | 'new-file'
+  | 'new-service'
+  | 'replicas'
   | 'code-backups'
   | 'own-lab'
 

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { runCommand, useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { Button } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -70,6 +71,14 @@ function OpenCode(
   return (
     <>
       {hasFileTabs && <FileTabs state={state} contents={contents} />}
+      {state.file in contents.definition && !contents.summary.own && !isCodeLocked(state) && (
+        <div className="read-only-note row">
+          <p className="grow">{t('editor.definitionNeedsCopy')}</p>
+          <Button icon="copy" onClick={() => runCommand('copy-lab')}>
+            {t('editor.editInCopy')}
+          </Button>
+        </div>
+      )}
       <div className="rest">
         {/* The editor must release its models before those of another workspace replace them. */}
         <Code key={getAnsweredExercise(state)} state={state} contents={contents} {...overlay} />

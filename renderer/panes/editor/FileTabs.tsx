@@ -24,6 +24,7 @@ import {
   userVariant,
 } from '../../base/store/variant-files.ts'
 import { getServiceColorByName } from '../../base/theme/colors.ts'
+import { SystemMenuItems } from '../../workspace/custom-labs/SystemDialogs.tsx'
 import { useFileCommands, useFileTabList } from './use-file-tab-list.ts'
 
 interface FileTab {
@@ -183,6 +184,7 @@ function FileMenu({
       <MenuItem disabled={isCodeLocked(state)} onSelect={() => runCommand('new-file')}>
         {t('editor.newFileMenuItem')}
       </MenuItem>
+      <SystemMenuItems />
       {state.contents?.summary.own && (
         <MenuItem onSelect={() => runCommand('own-lab')}>{t('own.manageLab')}</MenuItem>
       )}

@@ -10,6 +10,7 @@ import { clamp, createFrame, drawingSize, type Frame } from './frame.ts'
 import { faultTrackPx } from './parts/FaultTrack.tsx'
 import { getFigureCaption } from './plan-figure.ts'
 import type { Figure } from './use-figure.ts'
+import { useOmittedServices } from './use-omitted-services.ts'
 import './figure.css'
 
 /** At this scale, labels are 12 px. A pane that is smaller still scrolls. */
@@ -43,6 +44,10 @@ export function FigureContent({ figure, name, isOverview = false, Overlay }: Fig
     Math.abs(frame.nowMs - clamp(figure.run.getMs(written.row), fromMs, toMs)) < 0.001
   const caption = isWritten ? written.text : getFigureCaption(plan, frame)
   const width = frame.width * scale
+  const omitted = useOmittedServices(plan.view, figure.state.reader)
+  const notes = [...plan.notes]
+  if (omitted.length > 0)
+    notes.unshift(t('figure.omittedServices', { count: omitted.length, names: omitted.join(', ') }))
   return (
     <>
       <figcaption
@@ -77,9 +82,9 @@ export function FigureContent({ figure, name, isOverview = false, Overlay }: Fig
           </ErrorBoundary>
         )}
       </div>
-      {plan.notes.length > 0 && (
+      {notes.length > 0 && (
         <p className="figure-notes" style={{ maxWidth: width }}>
-          {plan.notes.join(' ')}
+          {notes.join(' ')}
         </p>
       )}
       {!isOverview && (

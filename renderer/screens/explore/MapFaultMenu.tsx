@@ -2,9 +2,11 @@ import { Fragment, useState } from 'react'
 import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import { ContextMenu, MenuHeading, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { labStore } from '../../base/store/lab.ts'
+import { isLabOpen, labStore } from '../../base/store/lab.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { canChangeSystem, listServicesWithCode } from '../../workspace/custom-labs/change-system.ts'
+import { SystemMenuItems } from '../../workspace/custom-labs/SystemDialogs.tsx'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { formatFaultDuration } from '../../workspace/run-settings/fault-descriptions.ts'
 import { listPlannedFaults } from '../../workspace/run-settings/fault-plan.ts'
@@ -86,6 +88,10 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
   const time = formatFaultDuration(timing.atMs)
   const subject = target?.kind === 'link' && target.to.kind === 'database' ? target.to : target
   const name = subject && formatMapFaultTarget(reader, subject)
+  const lab = labStore.get()
+  const lane = target?.kind === 'lanes' ? reader.lane(target.lanes[0]!) : undefined
+  const services = isLabOpen(lab) && canChangeSystem(lab) ? listServicesWithCode(lab.contents) : []
+  const service = services.find((candidate) => candidate === lane?.service)
   return (
     <Fragment key={name}>
       <MenuHeading>
@@ -107,6 +113,12 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
           {formatMapFaultTarget(reader, node)}
         </MenuItem>
       ))}
+      {service && (
+        <>
+          <MenuSeparator />
+          <SystemMenuItems service={service} />
+        </>
+      )}
     </Fragment>
   )
 }

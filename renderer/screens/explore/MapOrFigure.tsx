@@ -8,6 +8,7 @@ import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { chooseFailure, useChosenFailure } from '../../panes/story/chosen-failure.ts'
 import { CheckStory } from '../../panes/story/RunStory.tsx'
+import { SystemMenu } from '../../workspace/custom-labs/SystemDialogs.tsx'
 import { InteractiveFigure } from './InteractiveFigure.tsx'
 
 const RunDrawing = createLazyComponent(
@@ -55,6 +56,7 @@ function FigureSwitch({ children }: { children: ReactNode }) {
           ]}
           onChange={show}
         />
+        {!showsFigure && !chosen && <SystemMenu />}
       </div>
       <div className="rest">
         {chosen ? (

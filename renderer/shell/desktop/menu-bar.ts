@@ -79,6 +79,8 @@ function buildFileMenu(state: MenuBarState): MenuBarMenu {
       command('new-lab'),
       command('copy-lab', state.hasLab),
       dialog('new-file'),
+      dialog('new-service'),
+      dialog('replicas'),
       '-',
       dialog('open-replay'),
       command('kept-replays'),

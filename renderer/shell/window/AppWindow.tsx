@@ -21,6 +21,7 @@ import { ConsentBar } from '../../workspace/consent/ConsentBar.tsx'
 import { CustomizeLabButton, NewLabButton } from '../../workspace/custom-labs/CustomLabButtons.tsx'
 import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
+import { SystemDialogs } from '../../workspace/custom-labs/SystemDialogs.tsx'
 import { SavedReplaysDialog } from '../../workspace/replay/SavedReplays.tsx'
 import { ArchivedRevisionBar } from '../../workspace/revisions/ArchivedRevisionBar.tsx'
 import { useDesktopCommands } from '../desktop/desktop-commands.ts'
@@ -120,6 +121,7 @@ function Dialogs() {
       <SweepDialog open={dialog === 'search'} onClose={close} />
       <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
       <NewFileDialog open={dialog === 'new-file'} onClose={close} />
+      <SystemDialogs />
       <CodeBackupsDialog open={dialog === 'code-backups'} onClose={close} />
       <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
     </>

@@ -1,12 +1,13 @@
 import { useState } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
+import { runCommand } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
-import { duplicateOpenLab, removeCustomLab, renameCustomLab } from './custom-lab-operations.ts'
+import { removeCustomLab, renameCustomLab } from './custom-lab-operations.ts'
 import './custom-lab.css'
 
 const Parts = createLazyComponent(async () => (await import('./LabParts.tsx')).LabParts)
@@ -68,7 +69,7 @@ function RemoveLabFooter({ title, onRemove }: { title: string; onRemove: () => v
   if (!isConfirming) {
     return (
       <footer>
-        <Button weight="quiet" icon="copy" onClick={() => void duplicateOpenLab()}>
+        <Button weight="quiet" icon="copy" onClick={() => runCommand('copy-lab')}>
           {t('own.copyLab')}
         </Button>
         <Button weight="quiet" icon="trash" onClick={() => setConfirming(true)}>

@@ -1,8 +1,6 @@
 import type { LabContents } from '../../../app/contract/api.ts'
 import {
-  isModuleFile,
   isServiceCode,
-  labDefinitionFiles,
   listVariantNames,
   maxModuleDepth,
 } from '../../../app/model/lab/lab-files.ts'
@@ -24,13 +22,12 @@ import { t } from '../../base/i18n/translate.ts'
 import { createModuleTemplate } from '../../base/store/edit-code.ts'
 import { parseModulePath } from '../../base/store/module-path.ts'
 import {
-  getServiceNameForFile,
   listDefinitionFiles,
   listModuleFiles,
-  listServiceFiles,
   patternVariantName,
   userVariant,
 } from '../../base/store/variant-files.ts'
+import { listServicesWithCode, validateServiceName } from './change-system.ts'
 import { openLabPath } from './custom-lab-operations.ts'
 import { type LabPart, LabPartList } from './LabPartList.tsx'
 import { LastLabChange } from './LastLabChange.tsx'
@@ -67,14 +64,8 @@ export function LabParts({ contents }: Props) {
 }
 
 function Services({ contents }: Props) {
-  const names = [...new Set(listServiceFiles(contents).map(getServiceNameForFile))]
-  const validate = (name: string) => {
-    if (names.includes(name)) return t('editor.fileExists', { file: name })
-    // A service's name follows the rules for a module's name, and its tab needs a unique name.
-    const isReserved = labDefinitionFiles.some((file) => file === `${name}.ts`)
-    const isValid = !isReserved && /^[a-z0-9-]+$/.test(name) && isModuleFile(`lib/${name}.ts`)
-    return isValid ? null : t('own.serviceNameRule')
-  }
+  const names = listServicesWithCode(contents)
+  const validate = (name: string) => validateServiceName(contents, name)
   const parts = names.map(
     (name): LabPart => ({
       id: name,

@@ -5,7 +5,6 @@ import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
@@ -35,23 +34,7 @@ export async function createBlankLab(): Promise<void> {
   }
 }
 
-/** Copies the open lab, including the user's edits, and opens the copy. */
-export async function duplicateOpenLab(): Promise<void> {
-  const { id } = labStore.get()
-  if (id === null) return
-  windowViewStore.set({ dialog: null })
-  await flushPendingCodeEdits()
-  try {
-    const { lab, folder } = await getRpcClient().copyLab({ lab: id, ...getRevisionParam(id) })
-    await reloadCatalogue()
-    await openLab({ lab })
-    showNotice(t('own.labCopied', { folder }))
-  } catch (error) {
-    showError(error)
-  }
-}
-
-async function reloadCatalogue(): Promise<void> {
+export async function reloadCatalogue(): Promise<void> {
   catalogueStore.set({ catalogue: await getRpcClient().catalogue() })
 }
 

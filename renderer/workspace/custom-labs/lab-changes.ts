@@ -80,16 +80,16 @@ async function save(
 }
 
 /** Applies a change to the open lab. `message` reports it to the user. */
-export function changeLab(message: string, planChange: PlanLabChange): void {
+export function changeLab(message: string, planChange: PlanLabChange): AppliedLabChange | null {
   const { id: lab } = labStore.get()
-  if (lab === null) return
+  if (lab === null) return null
   const before = takeSnapshot()
   const plan = planChange(before.files)
   const editChanges = planEditChanges(before, planChange)
-  labChangeStore.set(({ applied }) => ({
-    applied: [...applied, { lab, message, plan, before, editChanges }],
-  }))
+  const change = { lab, message, plan, before, editChanges }
+  labChangeStore.set(({ applied }) => ({ applied: [...applied, change] }))
   save(lab, before.workspace, plan.changes, editChanges).catch(showError)
+  return change
 }
 
 /** Returns the changes that restore the affected files, or null if one has been edited since. */

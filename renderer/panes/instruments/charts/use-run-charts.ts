@@ -91,7 +91,9 @@ function findActiveRange(
 
 /** Returns undefined for an archived revision, in which the names can mean something else. */
 export const findLabCharts = (lab: string | undefined, contents: LabContents | null) =>
-  contents?.revisions?.archived ? undefined : chartFiles[`../../../../patterns/${lab}/charts.json`]
+  contents?.revisions?.archived
+    ? undefined
+    : chartFiles[`../../../../patterns/${contents?.copiedFrom?.lab ?? lab}/charts.json`]
 
 /** Returns the definitions of a course note's charts. */
 export const resolveNoteCharts = (
