@@ -108,8 +108,10 @@ const labContents = createTitledObjectSchema('LabContents', {
   revisions: labRevisionInfoSchema.optional(),
   /** The revision of each solved exercise that the user has not solved in the opened revision. */
   solvedElsewhere: z.record(z.string(), revisionSchema).optional(),
-  /** For a copy of a shipped lab, that lab's ID and the files of its services. */
-  copiedFrom: z.object({ lab: z.string(), serviceFiles: z.array(z.string()) }).optional(),
+  /** For a copy of a shipped lab, that lab's ID, its service files, and its code by path. */
+  copiedFrom: z
+    .object({ lab: z.string(), serviceFiles: z.array(z.string()), code: files.optional() })
+    .optional(),
   /** Present for a design challenge. `pattern` is then its starting design. */
   challenge: challengeContentsSchema.optional(),
   note: z.object({

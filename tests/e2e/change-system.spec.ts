@@ -28,7 +28,8 @@ test('changing the system keeps the code, the scenario, and the charts', async (
     await expect(page).toHaveURL(/#my-transactional-outbox\?.*variant=mine&scenario=broker-away/)
     await panes.expectCode('// My edit.')
     await expect(page.locator('.result-verdict')).toContainText('Broker outage')
-    await expect(panes.bar).toContainText('#3')
+    await expect(panes.bar).toContainText('order 3')
+    await expect(button('Step through the first difference')).toBeAttached()
     await expect(page.locator('.edit-picture')).toContainText('Stored orders minus shipments')
   })
   await test.step('the editor offers a new service', async () => {

@@ -9,12 +9,13 @@ import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { filterFiles, LabWorkspace } from './lab-workspace.ts'
 import type { RunParams } from './workspace.ts'
 
+const isCode = (path: string): boolean =>
+  isServiceCode(path) || labDefinitionFiles.some((file) => file === path)
+
 /** The user's edits of a custom lab, whose own files the user can also read and change. */
 export class CustomLabWorkspace extends LabWorkspace {
   /** Applies the editor's unsaved changes to the lab's files. */
   override getFilesToRun({ definition = {}, isDefinitionComplete }: RunParams): LabFiles {
-    const isCode = (path: string): boolean =>
-      isServiceCode(path) || labDefinitionFiles.some((file) => file === path)
     const isKept = (path: string): boolean =>
       !isDefinitionComplete || !isCode(path) || Object.hasOwn(definition, path)
     const files = {
@@ -28,13 +29,15 @@ export class CustomLabWorkspace extends LabWorkspace {
   override getContents(): Pick<LabContents, 'definition' | 'copiedFrom'> {
     const { catalogue } = this.context
     const definition = { ...this.lab.files.files }
-    const original =
-      catalogue.findLabWithViews(definition['views.ts']) ?? catalogue.findOriginal(this.lab.id)
+    const withSameViews = catalogue.findLabWithViews(definition['views.ts'])
+    const original = withSameViews ?? catalogue.findOriginal(this.lab.id)
     if (original === null) return { definition }
+    // A copy with other views can be of an earlier revision, so its runs are not comparable.
+    const code = withSameViews && { code: filterFiles(original.files.files, isCode) }
     const services = resolveVariantFiles(original.files.files, 'pattern') ?? {}
     return {
       definition,
-      copiedFrom: { lab: original.id, serviceFiles: listServiceFileNames(services) },
+      copiedFrom: { lab: original.id, serviceFiles: listServiceFileNames(services), ...code },
     }
   }
 }

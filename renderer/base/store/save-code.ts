@@ -101,3 +101,10 @@ export async function flushPendingCodeEdits(): Promise<void> {
     discardDraftsOfRemovedServices()
   }
 }
+
+/** Saves what the user has typed, and returns whether all of it is saved. */
+export async function saveTypedCode(): Promise<boolean> {
+  await flushPendingCodeEdits()
+  await codeDrafts.settled()
+  return !codeDrafts.hasUnsent()
+}

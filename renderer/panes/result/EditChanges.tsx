@@ -74,6 +74,8 @@ export function EditChanges(props: {
   )
   // The checks that fail or were not evaluated are always listed with the verdict.
   const checks = comparison.checks.filter((check) => check.judged && !isCheckViolated(check))
+  // In a copy of a lab, the only change can be to `lab.ts`.
+  const hasEditedServices = !edited.spec.definition || recording.changed.length > 0
   const isIdentical = original.result.fingerprint === edited.result.fingerprint
   const summary = isIdentical ? 'identical' : firstEffect === 0 ? 'onlyOutput' : 'similar'
   return (
@@ -83,7 +85,8 @@ export function EditChanges(props: {
           <ResultHeadline lead={lead} original={original} />
         ) : (
           <p>
-            {t(`editOutcome.${summary}`)} {recording.steps && describeExecutions(recording.changed)}
+            {t(`editOutcome.${summary}`)}{' '}
+            {recording.steps && hasEditedServices && describeExecutions(recording.changed)}
           </p>
         )}
         {/* The written answer explains the suggested code, so any other code must not show it. */}

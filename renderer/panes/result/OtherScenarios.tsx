@@ -17,7 +17,7 @@ import {
   stopOtherScenarios,
   tryOtherScenarios,
 } from './other-scenarios-store.ts'
-import { hasRunOwnCode } from './result-panel-store.ts'
+import { useIsOwnRun } from './result-panel-store.ts'
 import type { RunFindings } from './use-run-findings.ts'
 
 /** The scenarios start by themselves if they are likely to have at most this many events in all. */
@@ -33,7 +33,8 @@ export function OtherScenarios(props: {
 }) {
   const { findings, result, isOutdated } = props
   const { contents, comparison, isPending } = findings
-  const request = useRun((run) => (hasRunOwnCode(run) ? run.runRequest : null))
+  const isOwnRun = useIsOwnRun()
+  const request = useRun((run) => (isOwnRun ? run.runRequest : null))
   const state = useStore(otherScenariosStore, (all) => all)
   const scenarios = (contents.summary.description?.scenarios ?? []).filter(
     ({ id }) => id !== result.scenario,

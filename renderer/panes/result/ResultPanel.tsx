@@ -13,10 +13,10 @@ import { ResultSummary, VerdictIcon } from './ResultSummary.tsx'
 import { RunOutput, useRunOutput } from './RunOutput.tsx'
 import type { ResultTab } from './result-panel-store.ts'
 import {
-  hasRunOwnCode,
   resultPanelStore,
   resultTabs,
   showResultTab,
+  useIsOwnRun,
   useIsResultPanelOpen,
 } from './result-panel-store.ts'
 import type { RunFindings } from './use-run-findings.ts'
@@ -77,7 +77,7 @@ export function EditorWithResult({
 function ResultPanel({ isOpen, findings, experiment }: PanelProps & { isOpen: boolean }) {
   const tab = useStore(resultPanelStore, (state) => state.tab)
   const output = useRunOutput(findings.editedFiles)
-  const isOwnCode = useRun(hasRunOwnCode)
+  const isOwnCode = useIsOwnRun()
   const isOutdated = useIsRunOutdated({ countsRefusedRun: true })
   const hasRun = useRun(({ spec }) => spec !== null)
   const tabs: Record<ResultTab, { badge?: ReactNode; content: ReactNode }> = {

@@ -1,6 +1,7 @@
 /** Holds the state of the panel under the editor, which all layouts share. */
 
 import { createStore, useStore } from '../../create-store.ts'
+import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 
@@ -20,12 +21,18 @@ export function showResultTab(tab: ResultTab): void {
 }
 
 /** Returns whether the last request ran anything other than the code of a shipped lab. */
-export function hasRunOwnCode(run: RunState): boolean {
+function hasRunOwnCode(run: RunState): boolean {
   const { code = {}, workspace, definition } = (run.refused ?? run).spec ?? {}
   return Object.keys(code).length > 0 || workspace !== undefined || definition !== undefined
 }
 
+/** The runs that the lesson of a custom lab displays are not experiments. */
+export function useIsOwnRun(): boolean {
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
+  return useRun(hasRunOwnCode) && !isLeading
+}
+
 export function useIsResultPanelOpen(): boolean {
-  const isOwnCode = useRun(hasRunOwnCode)
+  const isOwnCode = useIsOwnRun()
   return useStore(resultPanelStore, ({ isOpen }) => isOpen) ?? isOwnCode
 }

@@ -4,6 +4,7 @@ import { type ChangedLine, listChangedLines } from '../../../app/analysis/steppi
 import { findLineSite, listLineExecutions } from '../../../app/analysis/stepping/line-executions.ts'
 import type { RecordedSteps } from '../../../app/analysis/stepping/recorded-steps.ts'
 import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
+import { resolveVariantFiles } from '../../../app/model/lab/lab-files.ts'
 import { resultOperand } from '../../../app/model/protocol/step-recording.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
@@ -47,7 +48,14 @@ export function useEditRecording(
   const trace = useRun(({ reader }) => reader)
   const run = isNeeded ? recording?.run : undefined
   const steps = run?.steps.trace === trace ? run.steps : undefined
-  const original = comparison && contents.variants[comparison.original.spec.variant]
+  const before = comparison?.original.spec
+  const original = useMemo(
+    () =>
+      before?.definition
+        ? resolveVariantFiles(before.definition, before.variant)
+        : before && contents.variants[before.variant],
+    [before, contents],
+  )
   const changed = useMemo(
     () => (steps && original ? listChangedLines(steps, original) : []),
     [steps, original],

@@ -13,7 +13,7 @@ import { useRun } from '../../workspace/current-run/use-run.ts'
 import { useOriginalRun } from '../../workspace/run-history/use-original-run.ts'
 import { useRunProblem } from '../../workspace/run-history/use-run-problem.ts'
 import type { EditorLineMark } from '../editor/decorations.ts'
-import { hasRunOwnCode } from './result-panel-store.ts'
+import { useIsOwnRun } from './result-panel-store.ts'
 import { type EditComparison, useEditComparison } from './use-edit-comparison.ts'
 import { type EditRecording, useEditRecording } from './use-edit-recording.ts'
 
@@ -41,7 +41,7 @@ export function useRunFindings(
   const request = useRun((run) => run.runRequest)
   const trace = useRun((run) => run.reader)
   // A run that aborted could hang again if it were recorded.
-  const isExamined = useRun(hasRunOwnCode) && result !== null && getRunVerdict(result) !== 'aborted'
+  const isExamined = useIsOwnRun() && result !== null && getRunVerdict(result) !== 'aborted'
   const { original, isPending } = useOriginalRun(isExamined ? request : null)
   const comparison = useEditComparison(original, expected)
   const isRecorded = isExamined && showsEditor && !isPending && !isRealTimeHost(result.host)

@@ -7,16 +7,12 @@ import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { saveTypedCode } from '../../base/store/save-code.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { FileDiff } from '../consent/FileDiff.tsx'
 import { formatRunTimestamp } from '../run-history/RunListColumns.tsx'
-import {
-  codeBackupsStore,
-  getBackupWorkspace,
-  restoreCodeBackup,
-  saveTypedCode,
-} from './code-backups.ts'
+import { codeBackupsStore, getBackupWorkspace, restoreCodeBackup } from './code-backups.ts'
 import '../consent/consent.css'
 import './code-backups.css'
 

@@ -9,7 +9,7 @@ import { reloadLabFiles } from '../../base/store/file-sync.ts'
 import { labNoticeTopic, labStore } from '../../base/store/lab.ts'
 import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { codeDrafts, flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { saveTypedCode } from '../../base/store/save-code.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
@@ -24,13 +24,6 @@ export const codeBackupsStore = createStore<{ stage: number | undefined }>({ sta
 export function showCodeBackups(stage?: number): void {
   codeBackupsStore.set({ stage })
   windowViewStore.set({ dialog: 'code-backups' })
-}
-
-/** Saves what the user has typed, and returns whether all of it is saved. */
-export async function saveTypedCode(): Promise<boolean> {
-  await flushPendingCodeEdits()
-  await codeDrafts.settled()
-  return !codeDrafts.hasUnsent()
 }
 
 export function getBackupWorkspace({ exercise }: CodeBackup): WorkspaceId {

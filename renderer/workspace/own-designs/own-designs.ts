@@ -11,8 +11,8 @@ import {
   showError,
   showNotice,
 } from '../../base/store/rpc-client-and-notices.ts'
+import { saveTypedCode } from '../../base/store/save-code.ts'
 import { createStore } from '../../create-store.ts'
-import { saveTypedCode } from '../backups/code-backups.ts'
 import { chooseBoardFile } from './import-board.ts'
 
 const topic = 'own-designs'

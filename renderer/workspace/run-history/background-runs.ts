@@ -17,16 +17,17 @@ let pending: { key: string; record: Promise<RunRecord | null> } | null = null
 
 /**
  * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
- * request supersedes it.
+ * request supersedes it. The error of an optional run is not shown.
  */
 export function getOrExecuteRun(
   spec: ApiParams<'startRun'>,
+  { isOptional = false }: { isOptional?: boolean } = {},
 ): RunRecord | Promise<RunRecord | null> {
   const cached = findCachedRun(spec)
   if (cached) return cached
   const key = getRunCacheKey(spec)
   if (pending?.key === key) return pending.record
-  const record = executeRun(spec).finally(() => {
+  const record = executeRun(spec, isOptional).finally(() => {
     if (pending?.record === record) pending = null
   })
   pending = { key, record }
@@ -41,10 +42,14 @@ export function findCachedRun(spec: ApiParams<'startRun'>): RunRecord | undefine
   )
 }
 
-async function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
+async function executeRun(
+  spec: ApiParams<'startRun'>,
+  isOptional: boolean,
+): Promise<RunRecord | null> {
   const outcome = await backgroundRunStore.start(spec).ended
   if (outcome.status === 'superseded') return null
   const { problem } = outcome.status === 'finished' ? outcome.run : outcome
-  if (problem) showNotice(problem.message)
+  if (isOptional && problem && problem.code !== 'uncaught') return null
+  if (problem && !isOptional) showNotice(problem.message)
   return outcome.status === 'finished' ? finishedRunCache.add(outcome.run) : null
 }

@@ -7,6 +7,7 @@ import { labStore } from '../../base/store/lab.ts'
 import { getRunOrigin, replaceRunCode } from '../../base/store/run-code.ts'
 import { getAnsweredExercise } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { findCachedRun, getOrExecuteRun } from './background-runs.ts'
 import type { RunRecord } from './finished-runs.ts'
 import { finishedRunCache } from './finished-runs.ts'
@@ -19,11 +20,17 @@ type RunRequest = ApiParams<'startRun'>
  */
 export function getOriginalRequest(request: RunRequest): RunRequest | undefined {
   const { code, workspace, exercise, host } = request
-  const isChanged = workspace !== undefined || Object.keys(code ?? {}).length > 0
+  const { contents } = labStore.get()
+  // A copy is compared with the shipped lab, so that a change to its system counts as an edit.
+  const definition = request.definition && contents?.copiedFrom?.code
+  const isChanged =
+    definition !== undefined || workspace !== undefined || Object.keys(code ?? {}).length > 0
   const isAnswer = exercise !== undefined || (workspace && getAnsweredExercise({ workspace }))
-  if (!isChanged || isAnswer || isRealTimeHost(host) || labStore.get().contents?.challenge)
-    return undefined
-  return replaceRunCode(request, { variant: getRunOrigin(request) })
+  if (!isChanged || isAnswer || isRealTimeHost(host) || contents?.challenge) return undefined
+  return replaceRunCode(
+    { ...request, ...(definition && { definition }) },
+    { variant: getRunOrigin(request) },
+  )
 }
 
 export interface OriginalRun {
@@ -33,12 +40,20 @@ export interface OriginalRun {
 
 /** Executes the original run in the background unless it is cached. */
 export function useOriginalRun(edited: RunRequest | null): OriginalRun {
-  const request = useMemo(() => (edited ? getOriginalRequest(edited) : undefined), [edited])
+  // The run would displace the one that a lesson is waiting for.
+  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
+  const request = useMemo(
+    () => (edited && !isLeading ? getOriginalRequest(edited) : undefined),
+    [edited, isLeading],
+  )
   const runs = useStore(finishedRunCache.store, (state) => state.runs)
   const original = useMemo(() => request && findCachedRun(request), [request, runs])
   const [settled, setSettled] = useState<RunRequest>()
   useEffect(() => {
-    if (request) void Promise.resolve(getOrExecuteRun(request)).then(() => setSettled(request))
+    if (request)
+      void Promise.resolve(getOrExecuteRun(request, { isOptional: true })).then(() =>
+        setSettled(request),
+      )
   }, [request])
   return { original, isPending: request !== undefined && !original && settled !== request }
 }

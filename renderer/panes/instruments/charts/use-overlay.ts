@@ -17,6 +17,7 @@ import type { FinishedRun } from '../../../workspace/current-run/run-state.ts'
 import { RunStore } from '../../../workspace/current-run/run-store.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { findCachedRun } from '../../../workspace/run-history/background-runs.ts'
+import { getOriginalRequest } from '../../../workspace/run-history/use-original-run.ts'
 import { getComparedRunNames } from '../../compare/run-labels.ts'
 import { useRunDiff } from '../../compare/use-run-diff.ts'
 import { type ChartChoice, findNoteContrast } from './chart-choice.ts'
@@ -88,10 +89,11 @@ function listOptions(
     .concat(listContrasts(description, charts, { ...spec, knobs: result.knobs }))
     .map(toOption)
     .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index)
-  if (spec.code === undefined) return options
+  const request = getOriginalRequest(spec)
+  if (request === undefined || getRunCacheKey(request) === getRunCacheKey(spec)) return options
   const original = toOption({ variant: getRunOrigin(spec) })
   return [
-    { ...original, label: t('charts.original') },
+    { ...original, request, label: t('charts.original') },
     ...options.filter(({ value }) => value !== original.value),
   ]
 }

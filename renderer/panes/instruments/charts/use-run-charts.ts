@@ -121,7 +121,9 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
     () => [toChartRun(store.state, coveredRow), ...(overlay.run ? [toChartRun(overlay.run)] : [])],
     [store, series, result, coveredRow, overlay.run?.result],
   )
-  const { original } = useOriginalRun(result && spec?.variant === userVariant ? spec : null)
+  const { original } = useOriginalRun(
+    result && (spec?.variant === userVariant || spec?.definition) ? spec : null,
+  )
   const declared = contents?.summary.description?.charts
   const isChallenge = contents?.challenge !== undefined
   const charts = useMemo(() => {

@@ -13,9 +13,9 @@ import { revealSourceLocation } from '../../../base/store/editor-position.ts'
 import { labNoticeTopic, labStore } from '../../../base/store/lab.ts'
 import { resetUserEdits } from '../../../base/store/reset-edits.ts'
 import { showNotice } from '../../../base/store/rpc-client-and-notices.ts'
-import { flushPendingCodeEdits } from '../../../base/store/save-code.ts'
+import { flushPendingCodeEdits, saveTypedCode } from '../../../base/store/save-code.ts'
 import { type FileTextsByName, userVariant } from '../../../base/store/variant-files.ts'
-import { saveTypedCode, showCodeBackups } from '../../../workspace/backups/code-backups.ts'
+import { showCodeBackups } from '../../../workspace/backups/code-backups.ts'
 
 /** Edits `system.ts`, and creates the file of each service that has none. */
 export function changeSystem(...changes: readonly SystemEdit[]): void {
