@@ -21,7 +21,7 @@ const prelude = `import { serve as listen } from '@hono/node-server'
 import { db, handle, log, sleep } from 'orrery'
 import { Client } from 'pg'
 import { createClient } from 'redis'
-const serve = (fetch) => listen({ fetch })
+const serve = (fetch) => listen({ fetch, port: 80 })
 const open = (options) => createClient({ url: 'redis://cache', ...options }).on('error', (error) => log(error.message)).connect()
 `
 
@@ -291,12 +291,22 @@ describe('a silent crash', () => {
   test.each([
     [1_000, ['answered', 'TimeoutError']],
     [60_000, ['ECONNRESET', 'TimeoutError']],
-  ])('of a server leaves its clients waiting (restart after %i ms)', (restartAfterMs, expected) => {
-    const origin = "serve(() => sleep(900).then(() => new Response('answered')))"
-    const app = createApp(`read('http://origin/', { signal: AbortSignal.timeout(8000) }).then(log)
+  ])(
+    'of a server leaves its clients waiting (restart after %i ms)',
+    async (restartAfterMs, expected) => {
+      const origin = "serve(() => sleep(900).then(() => new Response('answered')))"
+      const app = createApp(`read('http://origin/', { signal: AbortSignal.timeout(8000) }).then(log)
       await sleep(1000); log(await read('http://origin/'))`)
-    return expectLog({ origin, app }, expected, { faults: crash('origin', restartAfterMs) })
-  })
+      const warnings = expected.includes('ECONNRESET')
+        ? [expect.stringContaining('unreachable for 3 s')]
+        : []
+      expect(await simulate({ origin, app }, { faults: crash('origin', restartAfterMs) })).toEqual({
+        texts: expected,
+        error: undefined,
+        warnings,
+      })
+    },
+  )
 
   test('of a client does not abort its request', () => {
     const origin =

@@ -22,7 +22,7 @@ const files = {
       redis.set('written', 'yes')
       await new Promise((resolve) => setImmediate(resolve))
       redis.set('unwritten', 'yes')
-      fetch('http://app/', { method: 'POST' })
+      fetch('http://app:3000/', { method: 'POST' })
       process.exit(0)
     }))`,
   'app.ts': `import axios from 'axios'
@@ -32,9 +32,9 @@ const files = {
     express().use((req, res) => res.end(log('The unwritten request arrived.'))).listen(3000)
     handle('go', async (n) => {
       if (n > 1) return
-      const { status, data } = await axios.post('http://orders/orders/7', { item: 'Füller' })
+      const { status, data } = await axios.post('http://orders:3000/orders/7', { item: 'Füller' })
       log(status, JSON.stringify(data))
-      await axios.get('http://orders/error').catch(({ response }) => log(response.status, response.data))
+      await axios.get('http://orders:3000/error').catch(({ response }) => log(response.status, response.data))
       await platform.stop('orders', { drainMs: 9000 })
       await sleep(100)
       log(JSON.stringify(await redis.mGet(['written', 'unwritten'])), await redis.quit())
