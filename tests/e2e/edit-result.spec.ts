@@ -82,11 +82,14 @@ test('Explore reports each kind of mistake beside the code', async ({ orrery }) 
       },
       source.replace(text, replacement),
     )
+    await expect(page.getByText('Your latest changes have not run.')).toBeVisible()
     await page.keyboard.press('ControlOrMeta+Enter')
   }
 
   await test.step('the panel is collapsed before an edit', async () => {
     await panes.show('Code')
+    await panes.focusEditor()
+    await panes.run()
     await expect(page.getByRole('button', { name: 'Expand the panel' })).toBeVisible()
   })
   await test.step('an exception that Hono catches', async () => {
@@ -97,10 +100,15 @@ test('Explore reports each kind of mistake beside the code', async ({ orrery }) 
     await exception.getByRole('button').click()
     await expect(page.locator('.mark-exception').first()).toBeVisible()
   })
+  await test.step('an exception that Express catches', async () => {
+    const route = "express().post('/orders', () => JSON.parse('{')).listen(3000)"
+    await runWith(/^serve\(.*/m, `${route}\nimport express from 'express'`)
+    await expect(exception).toContainText(`order.ts:${findLine('serve({')} SyntaxError`)
+  })
   await test.step('an exception that the service catches', async () => {
     await runWith("publish('orders'", "publish('order'")
     await expect(outcome).toContainText('Now fails:')
-    await expect(exception).toContainText(/order\.ts:\d+.*(NOT_FOUND|closed)/)
+    await expect(exception).toContainText(/order\.ts:\d+.*NOT_FOUND/)
   })
   await test.step('a renamed route', async () => {
     await runWith("'/orders'", "'/order'")

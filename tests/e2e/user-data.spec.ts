@@ -46,7 +46,8 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await expect(task.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
 
   await new AppPageObject(page).chooseInLabMenu('Copy this lab')
-  await expect(page.getByRole('heading', { name: / \(copy\)/, level: 1 })).toBeVisible()
+  await expect(page.getByRole('navigation', { name: 'Breadcrumb' })).toContainText('(copy)')
+  await expect(page.getByRole('tab', { name: 'Solve', selected: true })).toBeVisible()
   const copy = path.join(data, 'workspace', 'my-bounded-contexts')
   expect(readFileSync(path.join(copy, 'ordering.ts'), 'utf8')).toBe(solved)
   await new AppPageObject(page).showPage('Labs')

@@ -2,7 +2,7 @@
 
 import { EventKind } from '../../model/trace/format.ts'
 import { readHttpResponse } from '../../model/trace/http-rows.ts'
-import { TraceReader } from '../../model/trace/reader.ts'
+import type { TraceReader } from '../../model/trace/reader.ts'
 
 export interface FailedRequestGroup {
   /** The route or the method, such as `POST /orders`. */

@@ -9,9 +9,9 @@
 import type { RunProblem } from '../../model/protocol/run-types.ts'
 import { thrownOperand } from '../../model/protocol/step-recording.ts'
 import { EventKind } from '../../model/trace/format.ts'
-import { TraceReader } from '../../model/trace/reader.ts'
+import type { TraceReader } from '../../model/trace/reader.ts'
 import type { SourceLocation } from '../../model/trace/source-lines.ts'
-import { RecordedSteps } from '../stepping/recorded-steps.ts'
+import type { RecordedSteps } from '../stepping/recorded-steps.ts'
 
 export interface NewException extends Pick<RunProblem, 'message' | 'file' | 'line'> {
   readonly count: number

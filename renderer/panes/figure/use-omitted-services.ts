@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { DrawnView } from '../../../app/model/protocol/lab-views.ts'
 import { listViewValues } from '../../../app/model/protocol/view-values.ts'
-import { TraceReader } from '../../../app/model/trace/reader.ts'
+import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getServiceNameForFile, listServiceFiles } from '../../base/store/variant-files.ts'
 import { useStore } from '../../create-store.ts'

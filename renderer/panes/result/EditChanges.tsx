@@ -77,7 +77,12 @@ export function EditChanges(props: {
   // In a copy of a lab, the only change can be to `lab.ts`.
   const hasEditedServices = !edited.spec.definition || recording.changed.length > 0
   const isIdentical = original.result.fingerprint === edited.result.fingerprint
-  const summary = isIdentical ? 'identical' : firstEffect === 0 ? 'onlyOutput' : 'similar'
+  // Metrics are not part of the fingerprint.
+  const addsMetric = Object.keys(edited.result.metrics).some(
+    (name) => !(name in original.result.metrics),
+  )
+  const unchanged = addsMetric ? 'onlyMetric' : 'identical'
+  const summary = isIdentical ? unchanged : firstEffect === 0 ? 'onlyOutput' : 'similar'
   return (
     <div className="edit-changes">
       <div className="edit-numbers">

@@ -1,10 +1,11 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { formatCount } from '../../../app/model/trace/text/format-value.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { type SplitPaneConfig, SplitPanes } from '../../base/controls/SplitPanes.tsx'
 import { Tabs } from '../../base/controls/Tabs.tsx'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import { t } from '../../base/i18n/translate.ts'
+import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
@@ -45,6 +46,7 @@ export function EditorWithResult({
   useEffect(() => resultPanelStore.set({ explained: null }), [result])
   const { ref: frame, heightPx } = useElementSize<HTMLDivElement>()
   const choice = useStore(resultPanelStore, (state) => state.isOpen)
+  const isMaximized = useStore(panesStore, (state) => state.isCodeMaximized)
   const lastChoice = useRef(choice)
   useEffect(() => {
     // Opening and collapsing mount the panel again, which removes the focused button.
@@ -69,7 +71,8 @@ export function EditorWithResult({
       <div className="rest">
         <SplitPanes id="edit" orientation="vertical" panes={panes} />
       </div>
-      {!isOpen && panel}
+      {/* A maximized editor keeps the whole height until the panel has been open. */}
+      {!isOpen && !(isMaximized && choice === null) && panel}
     </div>
   )
 }

@@ -46,7 +46,7 @@ const widePx = 2_500
 /** The size at which a figure and its caption are legible without scrolling. */
 const figurePx = { width: 760, height: 510 }
 
-/** In a shorter view, the editor and the result panel take the whole height. */
+/** In a shorter view, the editor and the result panel take the space of the timeline. */
 const minHeightWithTimelinePx = 780
 
 const sideViews: readonly RunView[] = ['tables', 'checks']
@@ -124,7 +124,7 @@ export function SimulationView({
             id="stage"
             orientation="vertical"
             panes={[
-              ...(isComparing || needsWholeHeight || isCodeMaximized || isChallenge ? [] : [map]),
+              ...(isComparing || isTracing || isCodeMaximized || isChallenge ? [] : [map]),
               {
                 id: 'below',
                 label: t('stage.paneHeight'),
