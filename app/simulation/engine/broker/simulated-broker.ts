@@ -159,6 +159,7 @@ export class SimulatedBroker {
       headers,
       name,
       payload,
+      original: outgoing.sent.original,
       publishedAt: sim.now,
       span: row,
       request,
