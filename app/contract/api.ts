@@ -57,6 +57,7 @@ import { lessonAnswersSchema, studyMethods } from './study.ts'
 import { sweepEvents, sweepMethods } from './sweeps.ts'
 import { whiteboardMethods } from './whiteboard.ts'
 import { sourceWorkspaceField, workspaceIdSchema } from './workspace-schema.ts'
+import { inputMethods } from './inputs.ts'
 
 export type { LabProgress } from '../model/protocol/input-schemas.ts'
 
@@ -312,6 +313,7 @@ export const apiMethods = {
   ...courseMethods,
   ...notebookMethods,
   ...markMethods,
+  ...inputMethods,
   ...searchMethods,
   ...importExportMethods,
   ...preferenceMethods,

@@ -8,6 +8,7 @@ import { formatList } from '../../app/model/lab/name-suggestions.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import type { ConsentManager } from './consent.ts'
+import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 
 const maxNamedFiles = 3
 
@@ -25,8 +26,8 @@ export function guardSupervisorWithConsent(
   supervisor: Supervisor,
   consent: ConsentManager,
 ): Supervisor {
-  const check = ({ lab, code }: Pick<RunSpec, 'lab' | 'code'>): void => {
-    const pending = consent.admit(lab, code)
+  const check = ({ lab, code, faults }: Pick<RunSpec, 'lab' | 'code' | 'faults'>): void => {
+    const pending = consent.admit(lab, { ...code, ...listInputCode(faults) })
     if (pending.length > 0) throw createConsentError(pending)
   }
   return {

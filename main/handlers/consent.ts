@@ -11,6 +11,7 @@ import type { LabService } from '../labs/lab-service.ts'
 import { readAnswers } from '../labs/workspaces/answer-workspace.ts'
 import { userVariantId } from '../labs/workspaces/workspace.ts'
 import { diffFileVersions } from './diff-file-versions.ts'
+import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 
 export function createConsentHandlers(
   consent: ConsentManager,
@@ -24,6 +25,7 @@ export function createConsentHandlers(
       variant = userVariantId,
       code = {},
       definition = {},
+      faults,
     }) => {
       const usesEdits = variant === userVariantId
       const names = { variants: usesEdits ? [] : [variant], files: Object.keys(code) }
@@ -42,7 +44,7 @@ export function createConsentHandlers(
           exercise: exercise.id,
         })),
       )
-      const inRun = consent.findPending({ ...code, ...definition })
+      const inRun = consent.findPending({ ...code, ...definition, ...listInputCode(faults) })
       return {
         files: [
           ...describeFiles('lab', inLab, original),

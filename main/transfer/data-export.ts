@@ -23,6 +23,8 @@ import {
   maxFileBytes,
 } from './export-format.ts'
 import { findFileNameCollisions } from './name-collisions.ts'
+import { listCredentialNames } from '../../app/analysis/inputs/inspect-inputs.ts'
+import { findStoredInputs } from '../storage/find-stored-inputs.ts'
 
 /** These entries belong to one installation. They are not user data, so they are not reported. */
 const localEntries = ['cache', 'consent', 'electron', 'instance.json', 'lock']
@@ -82,7 +84,7 @@ export function readLatestBytes(folder: string, file: string): Buffer {
   return typeof text === 'string' ? Buffer.from(text) : readFileSync(path.join(folder, file))
 }
 
-export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
+export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[]; credentials: string[] } {
   const { files, omitted } = listDataFiles(folder)
   const contents = new Map<string, Buffer>()
   const modifiedAt = new Map<string, string>()
@@ -102,7 +104,8 @@ export function createDataExport(folder: string): { bytes: Buffer; omitted: Skip
     if (totalBytes > maxExportBytes) throw createExportTooLargeError()
   }
   omitted.sort((a, b) => (a.file < b.file ? -1 : 1))
-  return { bytes: encodeExport(Object.assign(contents, { modifiedAt })), omitted }
+  const credentials = listCredentialNames([...contents].flatMap(([file, bytes]) => findStoredInputs(file, bytes)))
+  return { bytes: encodeExport(Object.assign(contents, { modifiedAt })), omitted, credentials }
 }
 
 /** An import rejects a JSON file that holds no object, so such a file travels as a backup copy. */

@@ -11,6 +11,7 @@ import { getRevisionParam } from './lab-revision.ts'
 import type { RunCode } from './run-code.ts'
 import type { LabUrlState } from './url-state.ts'
 import { type FileTextsByName, patternVariantName } from './variant-files.ts'
+import { isInjectedFault } from '../../../app/model/sdk/fault-kinds.ts'
 
 export type ScenarioDescription = LabDescription['scenarios'][number]
 export type KnobDescription = LabDescription['knobs'][number]
@@ -26,6 +27,8 @@ export interface NextRunSettings {
   faults: readonly Fault[]
   /** If true, the scenario's faults are omitted, and `faults` contains any that should remain. */
   withoutScenarioFaults: boolean
+  /** The inputs of a replay or of an earlier run that the user has opened. They are not saved. */
+  openedInputs?: readonly Fault[]
   /** Defaults to `'simulation'`. */
   host?: RunHost
 }
@@ -37,6 +40,11 @@ export const runSettingsStore = createStore<NextRunSettings>({
   faults: [],
   withoutScenarioFaults: false,
 })
+
+/** Divides the list of a run request into the settings that the user edits separately. */
+export function splitFaults(faults: readonly Fault[]): { faults: Fault[]; openedInputs: Fault[] } {
+  return { faults: faults.filter(isInjectedFault), openedInputs: faults.filter((fault) => !isInjectedFault(fault)) }
+}
 
 /** The files of the open custom lab. Runs use these texts even if they are unsaved. */
 export const customLabDefinitionStore = createStore<{ lab: string; files: FileTextsByName }>({
@@ -83,6 +91,7 @@ export function resetSettingsForLab(
     knobs: { ...preset?.knobs, ...readKnobs(description?.knobs ?? [], address) },
     faults: [],
     withoutScenarioFaults: false,
+    openedInputs: [],
     host: 'simulation',
   })
   return scenario
@@ -178,7 +187,8 @@ export function getRunCacheKey(params: ApiParams<'startRun'>): string {
     scenario,
     seed,
     sorted(knobs),
-    faults,
+    // A branch adds its fault after the inputs.
+    Object.values(splitFaults(faults)).flat(),
     sorted(code ?? {}),
   ]
   if (definition !== undefined) keyParts.push(sorted(definition))

@@ -16,6 +16,8 @@ import { t } from '../../base/i18n/translate.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { buildExportFileName } from './file-name.ts'
+import { confirmCredentials } from '../../base/store/confirm-credentials.ts'
+import { listCredentialNames } from '../../../app/analysis/inputs/inspect-inputs.ts'
 
 /** Saves the trace, or shows a notice if the run has not ended. */
 export async function saveTraceFile(state: RunState, format: TraceExportFormat): Promise<void> {
@@ -27,7 +29,7 @@ export async function saveTraceFile(state: RunState, format: TraceExportFormat):
   const extension = format === 'csv' ? 'csv' : 'json'
   const suffix = format === 'json' || format === 'csv' ? 'trace' : format
   const blob = await chunksToBlob(writeTraceExport(format, { trace, result, series }), extension)
-  downloadFile(buildExportFileName(state, suffix, extension), blob)
+  confirmCredentials(listCredentialNames(state.faults), () => downloadFile(buildExportFileName(state, suffix, extension), blob))
 }
 
 /** Saves a ZIP archive with the metric time series and their totals. */

@@ -15,6 +15,7 @@ import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { flushPendingSaves } from '../../base/store/save-on-page-leave.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { createStore } from '../../create-store.ts'
+import { confirmCredentials } from '../../base/store/confirm-credentials.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'
@@ -60,7 +61,7 @@ async function saveTypedText(): Promise<void> {
 export async function exportUserData(): Promise<void> {
   try {
     await saveTypedText()
-    const { sizeBytes, omitted } = await getRpcClient().startExport({})
+    const { sizeBytes, omitted, credentials = [] } = await getRpcClient().startExport({})
     const chunks: Blob[] = []
     for (let offset = 0; offset < sizeBytes; ) {
       const { bytes } = await getRpcClient().readExport({ offset })
@@ -68,8 +69,10 @@ export async function exportUserData(): Promise<void> {
       offset += bytes.length
     }
     const fileName = `orrery-data-${new Date().toISOString().slice(0, 10)}.json`
+    confirmCredentials(credentials, () => {
     downloadFile(fileName, chunks)
     if (omitted.length > 0) openDialog(fileName, { step: 'exported', omitted })
+})
   } catch (error) {
     showError(error)
   }

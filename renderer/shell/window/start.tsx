@@ -57,6 +57,7 @@ import { AppWindow } from './AppWindow.tsx'
 import { watchMainProcessConnection } from './connection-status.ts'
 import { preloadLabLayout } from './LabLayouts.tsx'
 import { createUrlWriter } from './url-sync.ts'
+import { watchInputs } from '../../workspace/inputs/watch-inputs.ts'
 import '../../base/theme/fonts.css'
 import '../../base/theme/tokens.css'
 import '../../base/theme/base.css'
@@ -112,6 +113,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   reportSavedSuggestions()
   autosaveReadingPosition()
   autosaveLastRun()
+  watchInputs()
   notifyOfUntriggeredFaults()
   listenForFileDrops()
   // This must precede the first paint. Otherwise, the home page would flash and start its demo run.

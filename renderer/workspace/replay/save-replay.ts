@@ -6,6 +6,8 @@ import { downloadFile } from '../../base/controls/download.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { confirmCredentials } from '../../base/store/confirm-credentials.ts'
+import { listCredentialNames } from '../../../app/analysis/inputs/inspect-inputs.ts'
 
 /** Serializes the current run as a replay file. The trace is included if it is small enough. */
 async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {
@@ -23,7 +25,7 @@ export async function downloadReplay(): Promise<void> {
   try {
     const file = await serializeCurrentRun()
     if (file === null) return
-    downloadFile(file.name, new Blob([file.text], { type: 'application/json' }))
+    confirmCredentials(listCredentialNames(runStore.state.faults), () => downloadFile(file.name, new Blob([file.text], { type: 'application/json' })))
   } catch (error) {
     showError(error)
   }

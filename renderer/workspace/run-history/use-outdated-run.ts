@@ -6,6 +6,7 @@ import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { backgroundRunStore } from './background-runs.ts'
+import { savedInputStore } from '../../base/store/saved-inputs.ts'
 
 const isBusy = ({ phase }: RunState): boolean => phase === 'starting' || phase === 'running'
 
@@ -21,6 +22,7 @@ export function useIsRunOutdated({ countsRefusedRun = false } = {}): boolean {
   // The component renders again when the inputs of the next run change.
   useStore(runSettingsStore, (state) => state)
   useStore(labStore, (state) => state)
+  useStore(savedInputStore, (state) => state)
   const next = getNextRunRequest()
   if (next === null || isRunning || isRunningInBackground) return false
   // In follow mode, the lesson starts the first run itself.
