@@ -57,7 +57,7 @@ test('every member of the real objects exists, or warns by name', async () => {
   }
   const members = Object.entries(objects).map(([name, value]) => [name, listMembers(value)])
   server.close().closeAllConnections()
-  // `warnAboutMissingMembers` defines an accessor for each member that is not implemented.
+  // `warnAboutMissingMembers` defines an accessor for each member that Orrery lacks.
   const app = `import http from 'node:http'
     const server = http.createServer((request, response) => {
       const objects = { http, server, request, response, client, socket: request.socket, agent: http.globalAgent }

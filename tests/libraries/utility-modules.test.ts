@@ -1,4 +1,6 @@
-/** Compares the utility modules with Node.js on seeded inputs, including absent and malformed ones. */
+/**
+ * Compares the utility modules with Node.js on seeded inputs, including absent and malformed ones.
+ */
 import net from 'node:net'
 import path from 'node:path'
 import querystring from 'node:querystring'

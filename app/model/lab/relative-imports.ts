@@ -34,7 +34,9 @@ export function listRelativeImports(file: string, text: string): RelativeImport[
   )
 }
 
-/** Returns the modules in subfolders, and each imported file beside the services that is not one. */
+/**
+ * Returns the modules in subfolders, and each imported file beside the services that is not one.
+ */
 export function selectModules(files: LabFileMap, services: readonly string[]): LabFileMap {
   const entries = Object.entries(files)
   const isService = (name: string): boolean => services.includes(name.replace(/(@.*)?\.ts$/, ''))

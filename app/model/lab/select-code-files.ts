@@ -1,7 +1,7 @@
 /**
  * Decides which files in `services/` and the variants belong to a lab. A file with a conventional
- * name, such as `lib/order-routes.ts`, always does. One such as `routes/orderRoutes.js` does only if
- * the lab needs it, because a folder can also contain build output, scripts, and backups.
+ * name, such as `lib/order-routes.ts`, always does. One such as `routes/orderRoutes.js` does only
+ * if the lab needs it, because a folder can also contain build output, scripts, and backups.
  */
 import {
   expandSharedFileName,

@@ -93,7 +93,9 @@ declare const exports: any
 
 /** The process of this instance. Its state is lost when the instance crashes. */
 declare const process: {
-  /** The variables in the `env` of the service in lab.ts. Those of your computer are not included. */
+  /**
+   * The variables in the `env` of the service in lab.ts. Those of your computer are not included.
+   */
   readonly env: Record<string, string | undefined>
   /** The `args` of the service in lab.ts start at index 2. */
   readonly argv: string[]

@@ -52,7 +52,9 @@ async function showOrigin(label: string, subject: OriginSubject): Promise<void> 
 
 let cancelPendingQuestion = (): void => {}
 
-/** Opens Trace at the event of a cell or a message, and asks for its origin once that is possible. */
+/**
+ * Opens Trace at the event of a cell or a message, and asks for its origin once that is possible.
+ */
 export function openOriginInTrace(
   label: string,
   subject: Extract<OriginSubject, { event: number }>,

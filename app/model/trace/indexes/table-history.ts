@@ -33,7 +33,9 @@ export interface TableSnapshot {
   readonly changed: ReadonlyMap<number, TableRowCells | null>
   /** The trace row of the most recent change, or 0 for none. */
   readonly changedAt: number
-  /** Returns the trace row that last wrote a slot, or 0 if none of the last `lookback` changes did. */
+  /**
+   * Returns the trace row that last wrote a slot, or 0 if none of the last `lookback` changes did.
+   */
   readonly writtenAt: (slot: number, lookback?: number) => number
 }
 

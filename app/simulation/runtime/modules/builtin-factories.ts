@@ -29,7 +29,7 @@ import { createOsModule } from './utilities/os.ts'
 import { createPathModule } from './utilities/path.ts'
 import { createQueryStringModule } from './utilities/querystring.ts'
 import { createUrlModule } from './utilities/url.ts'
-import { createUtilModule } from './utilities/util.ts'
+import { createUtilModule } from './utilities/util-module.ts'
 import { createStandardWebSocketModule } from './websocket/standard-websocket.ts'
 import { createWsModule } from './websocket/ws-module.ts'
 

@@ -60,7 +60,9 @@ export function QueueSection({ queue, messages, now }: SectionProps & { queue: Q
   )
 }
 
-/** A healthy queue is empty most of the time, so its messages are hard to find with the playhead. */
+/**
+ * A healthy queue is empty most of the time, so its messages are hard to find with the playhead.
+ */
 function PeakLink({ queue }: { queue: QueueHistory }) {
   const store = useRunStore()
   const endUs = useRun((run) => getRowTimeUs(run, run.rows))

@@ -31,7 +31,9 @@ export function readQueue({ entries }: QueueHistory, now: StoreMoment): QueueEnt
   return listExisting(entries, now).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
 }
 
-/** Returns the first time at which a queue was longest, or null if it stayed empty until `endUs`. */
+/**
+ * Returns the first time at which a queue was longest, or null if it stayed empty until `endUs`.
+ */
 export function findPeakUs({ entries }: QueueHistory, endUs: number): number | null {
   const changes = entries
     .flatMap(({ from, until }) => [

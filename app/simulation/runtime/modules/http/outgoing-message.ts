@@ -1,4 +1,6 @@
-/** Implements `http.OutgoingMessage`. It collects headers and a body, which leave as one message. */
+/**
+ * Implements `http.OutgoingMessage`. It collects headers and a body, which leave as one message.
+ */
 import { Headers } from '../../globals/headers.ts'
 import { createNodeArgumentTypeError } from '../../globals/node-errors.ts'
 import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
