@@ -4,9 +4,13 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import { createAffectedUnitFinder } from '../../scripts/test/selection/affected-units.mjs'
-import { orderAffectedUnits, shuffleUnits } from '../../scripts/test/selection/order-units.mjs'
-import { readChanges } from '../../scripts/test/selection/recent-changes.mjs'
-import { createScheduler } from '../../scripts/test/selection/schedule.mjs'
+import {
+  orderAffectedUnits,
+  rotateUnits,
+  shuffleUnits,
+} from '../../scripts/test/selection/order-units.mjs'
+import { countCommits, readChanges } from '../../scripts/test/selection/recent-changes.mjs'
+import { createScheduler, type Phase } from '../../scripts/test/selection/schedule.mjs'
 import { planPhases } from '../../scripts/test/selection/selected-steps.mjs'
 import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
 import { createTestFolder } from '../support/temporary-files.ts'
@@ -68,28 +72,63 @@ const changes = [
   { name: 'edit', files: ['patterns/sharding/exercises.ts', engine], weight: 1 / 2 },
 ]
 
-test.each([1, 2])('CI reaches every phase in time if tests take %d times as long', (factor) => {
-  let remainingSeconds = 4_000
-  const takeUnit = createScheduler(planPhases(true, changes, false), () => remainingSeconds)
+const ciUnits = listSelectableUnits(true)
+const ciPhases = planPhases(true, changes, false, 7)
+
+/** Returns the units that start, if each advances the clock by `factor` times its CPU time. */
+function listStartedUnits(phases: readonly Phase[], seconds: number, factor: number) {
+  let remainingSeconds = seconds
+  const takeUnit = createScheduler(phases, () => remainingSeconds)
   const taken = []
   for (let unit = takeUnit(); unit !== undefined; unit = takeUnit()) {
     expect(unit.seconds).toBeLessThanOrEqual(remainingSeconds)
     remainingSeconds -= factor * unit.seconds
     taken.push(unit)
   }
+  return taken
+}
+
+test.each([1, 2])('CI reaches every phase in time if tests take %d times as long', (factor) => {
+  const taken = listStartedUnits(ciPhases, 4_000, factor)
   const reasons = taken.map(({ reason }) => reason.replace(/^\w+: .*/, 'affected'))
   expect([...new Set(reasons)].slice(0, 4)).toEqual([
     'released data and consent',
     'changed labs',
     'affected',
-    'other labs',
+    'tests in rotation',
   ])
   expect(taken[reasons.indexOf('changed labs')]!.name).toBe('sharding')
   expect(new Set(taken.map(({ name }) => name)).size).toBe(taken.length)
 })
 
+/** CI has about 1,200 s on two cores. This replaces only the rotation, because planning is slow. */
+function listNamesAtCommit(phases: readonly Phase[], commitNumber: number) {
+  const units = rotateUnits(ciUnits, commitNumber).map((unit) => ({ ...unit, reason: '' }))
+  const rotated = phases.with(-1, { ...phases.at(-1)!, units })
+  return listStartedUnits(rotated, 1_200, 1 / 2).map(({ name }) => name)
+}
+
+test('a commit always has the same plan, and the next commit runs other units', () => {
+  const names = listStartedUnits(ciPhases, 1_200, 1 / 2).map(({ name }) => name)
+  expect(listNamesAtCommit(ciPhases, 7)).toEqual(names)
+  expect(names).not.toEqual(expect.arrayContaining(listNamesAtCommit(ciPhases, 8)))
+})
+
+test.each([false, true])('successive commits run every omitted unit (base: %s)', (hasBase) => {
+  const phases = hasBase ? planPhases(true, changes, true, 0) : ciPhases
+  // One round has a commit for every 300 s of units. A longer unit might not fit.
+  const commitCount = Math.ceil(ciUnits.reduce((sum, { seconds }) => sum + seconds, 0) / 300)
+  const waiting = new Set(ciUnits.filter(({ seconds }) => seconds <= 300).map(({ name }) => name))
+  for (let commit = 1_000; commit < 1_000 + commitCount; commit++) {
+    const names = listNamesAtCommit(phases, commit)
+    expect(names.length).toBeLessThan(ciUnits.length / 2)
+    for (const name of names) waiting.delete(name)
+  }
+  expect([...waiting]).toEqual([])
+})
+
 test('with a base, every changed lab precedes the other tests, and nothing starts too late', () => {
-  const phases = planPhases(false, changes, true)
+  const phases = planPhases(false, changes, true, 0)
   let remainingSeconds = 1e6
   const takeUnit = createScheduler(phases, () => remainingSeconds)
   remainingSeconds = 1e3
@@ -137,5 +176,6 @@ test.runIf(hasGit)('changes come from commits and edits, also in a shallow clone
     changes: [{ files: ['third'] }],
     summary: expect.stringContaining('shallow'),
   })
+  expect([folder, clone, createFolder()].map(countCommits)).toEqual([3, null, null])
   expect(readChanges(clone, 'HEAD~2')).toEqual({ error: expect.stringContaining('--unshallow') })
 })

@@ -1,5 +1,6 @@
 /** Orders the units so that the most useful ones have run whenever the time ends. */
 import { createHash } from 'node:crypto'
+import { divideUnits } from '../test-plan.mjs'
 import { getLabPath } from '../test-steps.mjs'
 
 /**
@@ -16,6 +17,24 @@ export const shuffleUnits = (units, seed) =>
     .map((unit) => ({ unit, key: createHash('sha256').update(`${seed} ${unit.name}`).digest() }))
     .sort((a, b) => a.key.compare(b.key))
     .map(({ unit }) => unit)
+
+/** This is half of the CPU time that `.ci/run` has for its rotation on two cores. */
+const turnSeconds = 300
+
+/**
+ * Divides the units into turns of a similar duration, and begins with the turn of the commit. The
+ * next commit begins with the next turn. A turn's longest unit is first, so that it still fits.
+ * @param {readonly TestUnit[]} units Their order must not depend on the commit.
+ * @param {number} commitNumber
+ */
+export function rotateUnits(units, commitNumber) {
+  const totalSeconds = units.reduce((sum, { seconds }) => sum + seconds, 0)
+  const turns = divideUnits(units, Math.ceil(totalSeconds / turnSeconds))
+  const first = commitNumber % turns.length
+  return [...turns.slice(first), ...turns.slice(0, first)].flatMap((turn) =>
+    turn.toSorted((a, b) => b.seconds - a.seconds),
+  )
+}
 
 /**
  * Merges queues by weighted fair queuing, and keeps the first occurrence of each unit.

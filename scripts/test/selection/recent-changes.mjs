@@ -27,6 +27,16 @@ export const findBranchPoint = (folder, branch = 'main') =>
   runGit(folder, ['merge-base', '--end-of-options', branch, 'HEAD'])?.trim() ?? null
 
 /**
+ * Returns the number of commits up to `HEAD`, or null if the history is missing or shallow.
+ * @param {string} folder
+ */
+export function countCommits(folder) {
+  if (runGit(folder, ['rev-parse', '--is-shallow-repository'])?.trim() !== 'false') return null
+  const count = runGit(folder, ['rev-list', '--count', 'HEAD', '--'])
+  return count === null ? null : Number(count)
+}
+
+/**
  * Returns the changes, newest first. A clone does not show which commits have been tested, so
  * without a base, the N-th newest change has the weight 1/N. With a base, all weights are equal.
  * @param {string} folder

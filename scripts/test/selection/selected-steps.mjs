@@ -6,8 +6,8 @@ import { createBuildStep, exitWithUsageError, root } from '../test-steps.mjs'
 import { getRemainingSeconds, setDeadline } from '../test-time-limit.mjs'
 import { createUnitsStep, defaultJobs } from '../test-units.mjs'
 import { createAffectedUnitFinder } from './affected-units.mjs'
-import { orderAffectedUnits, orderChangedLabs, shuffleUnits } from './order-units.mjs'
-import { readChanges } from './recent-changes.mjs'
+import { orderAffectedUnits, orderChangedLabs, rotateUnits, shuffleUnits } from './order-units.mjs'
+import { countCommits, readChanges } from './recent-changes.mjs'
 import { createScheduler } from './schedule.mjs'
 
 /** @import { Phase } from './schedule.mjs' */
@@ -28,13 +28,18 @@ const omissionsFile = 'out/omitted-tests.txt'
 const print = (text) => process.stdout.write(`${text}\n`)
 
 /**
+ * In CI, the rotation has a quarter of the time. It includes the changed labs and the affected
+ * tests that did not fit. It does not come at the end, because a long unit could then never start,
+ * so the time after it returns to the earlier phases.
  * @param {boolean} isCi
  * @param {readonly import('./recent-changes.mjs').Change[]} changes
  * @param {boolean} hasBase Without a base, most of the changes have been tested before.
+ * @param {number} commitNumber Selects the units with which the rotation begins.
  * @returns {Phase[]}
  */
-export function planPhases(isCi, changes, hasBase) {
-  const units = shuffleUnits(listSelectableUnits(isCi), getSampleSeed())
+export function planPhases(isCi, changes, hasBase, commitNumber) {
+  const selectable = listSelectableUnits(isCi)
+  const units = shuffleUnits(selectable, getSampleSeed())
   const labs = new Map(units.flatMap((unit) => (unit.kind === 'labs' ? [[unit.name, unit]] : [])))
   /** @type {(title: string, until: number, members: typeof units) => Phase} */
   const createPhase = (title, until, members) => ({
@@ -46,14 +51,16 @@ export function planPhases(isCi, changes, hasBase) {
     (id) => labs.get(id) ?? [],
   )
   const affected = orderAffectedUnits(changes, createAffectedUnitFinder(units))
-  const changed = createPhase('changed labs', hasBase ? 1 : 0.45, changedLabs)
-  if (!isCi) return [changed, createPhase('affected tests', 1, affected)]
+  if (!isCi)
+    return [
+      createPhase('changed labs', hasBase ? 1 : 0.45, changedLabs),
+      createPhase('affected tests', 1, affected),
+    ]
   return [
     createPhase('released data and consent', 1, units.filter(isRequired)),
-    changed,
-    createPhase('affected tests', 0.8, affected),
-    createPhase('other labs', 1, [...labs.values()]),
-    createPhase('other tests', 0, units),
+    createPhase('changed labs', hasBase ? 0.6 : 0.35, changedLabs),
+    createPhase('affected tests', 0.6, affected),
+    createPhase('tests in rotation', 0.85, rotateUnits(selectable, commitNumber)),
   ]
 }
 
@@ -110,7 +117,8 @@ export function selectSteps(command, { base, minutes, plan, bail = false }) {
   const history = readChanges(root, base)
   if ('error' in history) return exitWithUsageError(history.error)
   print(history.summary)
-  const phases = planPhases(isCi, history.changes, base !== undefined)
+  const commitNumber = countCommits(root) ?? getSampleSeed()
+  const phases = planPhases(isCi, history.changes, base !== undefined, commitNumber)
   if (plan) {
     printPlan(phases, seconds - (isCi ? fixedCiSeconds : 0))
     return null
