@@ -57,7 +57,7 @@ test('an edit shows its effect, or says that it has none', async ({ orrery }) =>
   await expect(page.getByRole('region', { name: 'Variables' })).toBeVisible()
 })
 
-test('Explore reports each kind of mistake beside the code', async ({ orrery }) => {
+test('Explore reports each kind of mistake next to the code', async ({ orrery }) => {
   const page = await orrery.open('#transactional-outbox?variant=pattern&scenario=bad-order', {
     viewport: { width: 1280, height: 720 },
   })

@@ -9,7 +9,7 @@ export interface CodeGap {
   readonly lines: CodeExcerptSettings | undefined
   /** The paragraphs of the comment that says what to write. */
   readonly task: readonly string[]
-  /** The code that stands in for the removed lines. */
+  /** The code that replaces the removed lines. */
   readonly stub: readonly string[]
 }
 
@@ -22,7 +22,7 @@ export interface StartingCode {
 }
 
 const maxStatementLines = 12
-/** A longer comment would wrap in the reader's editor in a small window. */
+/** A longer comment would wrap in the editor next to a note in a small window. */
 const commentColumns = 72
 
 function formatTask(task: readonly string[], indentation: string): string[] {

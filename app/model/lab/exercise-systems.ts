@@ -35,7 +35,7 @@ function readFolder(files: LabFileMap, folder: string): Record<string, string> {
 }
 
 /**
- * Returns the lab's files with the definition files of a system in place of its own. For any other
+ * Returns the lab's files, with its definition files replaced by those of a system. For any other
  * variant, it returns `files` itself.
  */
 export function selectSystemFiles(files: LabFileMap, variant: string): LabFileMap {

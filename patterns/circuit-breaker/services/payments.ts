@@ -7,7 +7,7 @@ const readyAtMs = performance.now() + knob('startupMs')
 
 const app = new Hono()
 
-// This service stands in for a payment provider. It processes
+// This service simulates a payment provider. It processes
 // every call, even if its caller has timed out. The same order
 // always has the same result. A real provider achieves that by
 // storing the result under the idempotency key.

@@ -7,7 +7,7 @@ const readyAtMs = performance.now() + knob('startupMs')
 
 const app = new Hono()
 
-// This service stands in for a dependency with one CPU core. It
+// This service simulates a dependency with one CPU core. It
 // processes every call, even if the caller has timed out.
 app.post('/reservations', async (c) => {
   if (performance.now() < readyAtMs) return c.json({ error: 'Inventory is starting.' }, 503)

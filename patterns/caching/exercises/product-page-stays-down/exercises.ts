@@ -6,7 +6,7 @@ export default [
     id: 'product-page-stays-down',
     level: 'extension',
     title: 'Incident: the mistake was corrected, but the page stays down',
-    task: 'During a sale, a merchant mistyped the price of a popular product, and its page began to show errors. The merchant corrected the price at once and received a confirmation, but most shoppers still get an error. Traffic has not grown, and every service is running. Find out why the outage continues, and make the shop recover by itself.',
+    task: 'During a sale, a merchant mistyped the price of a popular product, and its page began to show errors. The merchant corrected the price immediately and received a confirmation, but most shoppers still get an error. Traffic has not grown, and every service is running. Find out why the outage continues, and make the shop recover by itself.',
     checklist: [
       {
         text: 'From 1 s after the correction, every shopper gets the new price within 100 ms.',

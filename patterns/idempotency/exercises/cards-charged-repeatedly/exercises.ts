@@ -53,7 +53,7 @@ export default [
           date: '2013-07-18',
           url: 'https://www.twilio.com/blog/2013/07/billing-incident-post-mortem-breakdown-analysis-and-root-cause.html',
           happened:
-            'The Redis replicas of the billing system lost their connection to the primary, and then all requested a full synchronization at once. Engineers restarted the overloaded primary. According to the summary at postmortems.app, it came back in read-only mode. Twilio reports that card payments no longer raised the account balances, so automatic recharges were repeated. The repeated charges caused some cards to be deactivated, and a further recharge on such a card could suspend the account. In total, 1.4% of its customers had at least one of these problems.',
+            'The Redis replicas of the billing system lost their connection to the primary, and then all requested a full synchronization at the same time. Engineers restarted the overloaded primary. According to the summary at postmortems.app, it came back in read-only mode. Twilio reports that card payments no longer raised the account balances, so automatic recharges were repeated. The repeated charges caused some cards to be deactivated, and a further recharge on such a card could suspend the account. In total, 1.4% of its customers had at least one of these problems.',
           remedy:
             'According to a summary of the report by Plushcap, the remedies included a new Redis cluster, a corrected configuration, and live checks of billing against the bookkeeping databases.',
           simplified:

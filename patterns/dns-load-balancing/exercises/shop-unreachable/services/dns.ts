@@ -6,7 +6,7 @@ type Assignment = { name: string; plan: number }
 const ttlMs = 1_000
 
 // A name points to a plan, which lists its addresses. One update
-// therefore replaces all addresses of a name at once.
+// therefore replaces all addresses of a name together.
 handle('lookup', async ({ name }: { name: string }) => {
   const { rows } = await db.query(
     `select unnest(addresses) as address
