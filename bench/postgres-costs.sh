@@ -2,6 +2,20 @@
 # Measures the CPU time that a PostgreSQL server spends on typical statements, relative to a read by
 # key. It needs Linux and a user other than root.
 # Usage: bench/postgres-costs.sh FOLDER_OF_THE_PROGRAMS [PATTERN_OF_THE_NAMES_TO_MEASURE]
+#
+# These are the results on PostgreSQL 18 with eight clients. In parentheses are those of the model,
+# with `overlapsRoundTrips` and the example values in docs/lab-definitions.md. A transfer consists
+# of a read, two updates, and an insert.
+#   `begin` and `commit`: 0.5 (0.4)
+#   Update by key: 2.3 (2.0)
+#   Insert of 1, 10, and 100 narrow rows with one index: 2.2, 2.7, and 6.2 (1.9, 5.2, and 38)
+#   Insert of 1 and 100 wide rows with three indexes and a foreign key: 3.9 and 38 (2.2 and 48)
+#   Transfer in a transaction: 6.7 (6.2)
+#   Transfer in a function: 2.7 (3.3)
+#   100 transfers in one call: 57 (144)
+#   100 reads by key in a function: 8.3 (24)
+#   Read of 100 rows: 1.9 (2.1)
+#   Top 10 of 1,000 rows without an index: 2.0 (2.1)
 set -euo pipefail
 bin=${1:?Pass the folder that contains initdb, pg_ctl, psql, and pgbench.}
 pattern="Read by key|${2:-.}"

@@ -1,4 +1,6 @@
 # Builds the installers and runs the tests on each supported operating system.
+# To sign, add the secrets WINDOWS_CERTIFICATE and MACOS_CERTIFICATE (PKCS #12 in Base64), each with
+# a …_PASSWORD. To notarize, add APPLE_ID, APPLE_APP_SPECIFIC_PASSWORD, and APPLE_TEAM_ID.
 name: installers
 on:
   workflow_dispatch:

@@ -3,6 +3,19 @@
  * allowlist, handler table, and reference.md are derived from this file.
  *
  * The renderer imports only types from here, so validation (and zod) stays in the main process.
+ *
+ * To add a method:
+ *
+ * 1. Declare it in the table below, or in the file for its subject in this folder. Give it a zod
+ *    schema for its parameters, a schema for its result, and a description.
+ * 2. Implement it in `main/handlers/`, and call it from the UI as `client().methodName(params)`.
+ * 3. Regenerate the reference with `npx vitest run tests/integration/contract.test.ts -u`, and add
+ *    a test.
+ *
+ * Released methods must keep working, so add only optional parameters and new result keys to an
+ * existing method. A method that would run unapproved code must fail with `consent` until the
+ * caller passes the hashes from `reviewCode` to `approveCode`. Code that a caller passes to
+ * `startRun` is treated as the user's own, so a caller must not edit unapproved code.
  */
 
 import { z } from 'zod'

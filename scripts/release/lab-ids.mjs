@@ -1,6 +1,18 @@
 /**
  * `npm run ids -- LAB` prints the IDs of a lab's released cards, predictions, and checks, and exits
  * with code 1 if any of them can no longer be found.
+ *
+ * `resources/released-ids/LAB.json` maps each released text to an ID, so that the lab does not have
+ * to keep the old text. To reword or remove an item:
+ *
+ * 1. Run the command to print each released text with its ID.
+ * 2. Reword the item and give it that ID. To use a better ID, also change the `id` of its entry in
+ *    the table. Do not edit `text`. If you reword an option of a prediction, add `"options": {
+ *    "<released text>": "<new text>" }` to its entry, so that saved answers still match it.
+ * 3. If you remove an item, add `"retired": "<reason>"` to its entry. If you merge items, give
+ *    their entries the same `id`.
+ * 4. Run the command again. It lists every item that is still missing, and so does
+ *    `tests/repository/released-ids.test.ts`.
  */
 import { existsSync } from 'node:fs'
 import path from 'node:path'

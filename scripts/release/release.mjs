@@ -1,6 +1,9 @@
 /**
  * `npm run release -- --next VERSION` records `HEAD`, or the commit that `--commit` names, as a
  * release, and gives the working tree the version of the next one.
+ *
+ * It lists the release's labs in `resources/archives/releases.json`, archives its challenges and
+ * any lab that has changed since, and adds its IDs to `resources/released-ids`.
  */
 import { parseArgs } from 'node:util'
 import { importSource, root } from '../import-source.mjs'

@@ -1,7 +1,8 @@
 /**
  * `compare-hosts.mjs [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
  * compares the invariants of labs in the simulation and on real servers. It exits with code 1 if
- * the hosts disagree.
+ * the hosts disagree. Run it on an idle computer, because unplanned timeouts can change the
+ * outcome.
  */
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'

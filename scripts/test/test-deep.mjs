@@ -1,7 +1,9 @@
 /**
  * `npm run test:deep [-- lab …]` tests each lab on 1,000 seeds, with a crash at every SDK call, and
  * with every knob at its minimum and maximum. It runs all of `orrery verify` on each lab.
- * Without arguments, it also runs the long forms of the tests in `engineTests`.
+ * Without arguments, it also runs the long forms of the tests in `engineTests`. They repeat every
+ * golden run with other garbage collector, compiler, and locale settings, kill the app 1,000 times
+ * while it writes, and kill 20 runs on real servers.
  *
  * With `--shard K/N`, it tests every N-th lab and runs shard K of each verification. `--merge` then
  * evaluates the results, which the shards have written to `out/deep/<lab>/`.

@@ -7,6 +7,7 @@ import { executeOperations, type Operation } from './execute-operations.ts'
 import { drawOperations } from './random-operations.ts'
 import { scriptedOperations, version4Operations } from './scripted-operations.ts'
 
+/** Set the variable to compare more random sequences. */
 const sequenceCount = Number(process.env.ORRERY_AMQP_SEQUENCES ?? 20)
 const executor = readFileSync(new URL('./execute-operations.ts', import.meta.url), 'utf8')
 

@@ -1,4 +1,9 @@
-/** Derives mistakes from the reference boards by changing one arrow at a time. */
+/**
+ * Derives mistakes from the reference boards by changing one arrow at a time.
+ *
+ * It puts a long cache on each read, a background task on each effect, and a queue in the place of
+ * each outbox.
+ */
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'

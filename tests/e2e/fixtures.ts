@@ -1,6 +1,14 @@
 /**
  * Playwright fixtures that give each test its own app and monitor it for errors and outgoing
- * network traffic. `docs/development.md` explains which of the three test functions to use.
+ * network traffic.
+ *
+ * Import `test`, or `desktopTest` or `browserTest` if the test needs one of those hosts. Their
+ * fixture `orrery` starts the app with an empty data folder, as in `const page = await
+ * orrery.open('#retry')`. `desktop.spec.ts` shows how to operate menus and dialogs. That does not
+ * work in a packaged app, whose fuses disable the inspector of the main process. To run a spec in
+ * one:
+ *
+ *   ORRERY_PACKAGED_APP=dist/linux-unpacked/orrery npx playwright test shell
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'

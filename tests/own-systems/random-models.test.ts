@@ -41,6 +41,7 @@ function selectCases(firstSeed: number) {
   return { cases, covered }
 }
 
+// Set the variable to draw other models.
 const { cases, covered } = selectCases(Number(process.env.ORRERY_MODEL_SEED ?? 1))
 
 test('the models cover every form of the nine verbs', () => {

@@ -1,4 +1,9 @@
-/** Runs the Windows build of Node.js under Wine, in a private Wine prefix. */
+/**
+ * Runs the Windows build of Node.js under Wine, in a private Wine prefix.
+ *
+ * It installs Node.js in `~/.cache/orrery-windows-node` with micromamba, unless
+ * `ORRERY_WINDOWS_NODE` names a `node.exe`.
+ */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {

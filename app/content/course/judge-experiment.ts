@@ -1,6 +1,10 @@
 /**
  * Decides whether a learner's code does what an experiment asks. It compares the results of three
  * runs and never their code, so any change with the same effect is accepted.
+ *
+ * The code is done if it passes the checks that the suggested code passes, causes each `expect`,
+ * and adds no error and few failed requests. The `quantity` and each expected total must change at
+ * least 80% as much as with the suggested code, or reach zero if that code does.
  */
 import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
 import type { ChartRun } from '../../analysis/charts/chart-types.ts'

@@ -1,4 +1,46 @@
-/** Parses the `panes` block of a course note, which `docs/lessons.md` describes. */
+/**
+ * Parses the `panes` block of a course note. `docs/lessons.md` has an example. Its settings are:
+ *
+ * - `file`, `from`, `to`, `lines`: The highlighted lines, as in a lesson's excerpt. The file is
+ *   named without its variant's folder.
+ * - `mark`: Trace stops at the first highlighted line that contains this text.
+ * - `stop`: Optional. If the lines are a declaration, such as an index, this names the file and the
+ *   start of the line at which the request uses it.
+ * - `request`: An event of the request, timer, or connection to follow. `execution 3` or `execution
+ *   last` selects it by the marked line instead.
+ * - `chart`: The ID of one of the lab's charts, or a chart as JSON without an ID. Without a chart,
+ *   the note shows those of its lab.
+ * - `compare`: Optional. The variant or the `knob=value` that the charts overlay. It must not
+ *   answer `try`. After an experiment, the charts overlay the note's own run.
+ * - `until`: Optional. The time in milliseconds at which the charts of the note's own run end, such
+ *   as just before the end of the load.
+ * - `slider`: Optional. `knob=value` offers that parameter. The value must change a check or a
+ *   total.
+ * - `variants`: Optional. The variants that the note offers besides those of its links and of
+ *   `compare`.
+ * - `figure`, `code`, `charts`, `trace`: What to notice at the moment of the first link, in the
+ *   highlighted lines, in the charts, and at the step of `mark`. The tab in which the note opens
+ *   needs its caption, unless it is Figure.
+ * - `tab`, `without`: Optional. The tab in which the note opens instead of `figure`. `without:
+ *   figure` omits a figure that cannot show the point.
+ * - `build`: In the place of `-` and `+`, suggests all differences from the note's variant to this
+ *   one.
+ * - `quantity`: What the question asks about, as `NAME = last CHART`, `NAME = highest CHART`, or
+ *   `NAME = TOTAL`, such as `Failed orders = shoppers.order failed`. A chart's first line counts.
+ *   Without it, the result leads with an expected total or check.
+ * - `try`, `-`, `+`, `in`: Optional. A suggested edit, and its file if that differs. `try` alone
+ *   suggests the slider's value. Prefer that to replacing `knob(…)`, which checks and figures also
+ *   read.
+ * - `result`, `expect`: The explanation that follows the edited run, and each change that it relies
+ *   on, as `note --courses` prints it.
+ * - `cost`: In the place of `quantity`, if the question asks what a fix costs. The learner's code
+ *   does not have to match it.
+ * - `write`: The lines of the suggested code that the learner writes, as `file="…" from="…"` with
+ *   an optional `to` or `lines`. Select about ten at most. A `build` without it offers only its
+ *   diff.
+ * - `todo`, `stub`: The comment that says what to write, and the code that runs until then.
+ *   Repeat them for further lines. Without `write`, the comment precedes the line that `-` changes.
+ */
 import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
 import {
   parseQuantitySetting,

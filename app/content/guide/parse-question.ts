@@ -1,4 +1,20 @@
-/** Parses the block quote of a worksheet's question. `docs/extending.md` describes the syntax. */
+/**
+ * Parses the block quote of a worksheet's question. `docs/extending.md` has an example.
+ *
+ * Without a marker, the learner chooses one option, and one item is `{correct}`. These markers
+ * after the question select another task:
+ *
+ * - `{within=2}`: Estimate within this factor. With `{per=year}`, a yearly total also accepts a
+ *   rate. The list has the `{correct}` value above its calculation, and the expected mistakes.
+ * - `{ask=5}`: Ask this many clarifying questions. The list has the questions above their answers,
+ *   and the useful ones are `{correct}`.
+ * - `{select}`: Select all that apply. The options keep their order, and any can be `{correct}`.
+ * - `{mark}`: Mark words. The list has sentences with the correct words between asterisks. The
+ *   words are identified by their position, so give a released sentence a new ID if they move.
+ * - `{order}`: Order the items, which the list has in the correct order.
+ * - `{sort}`: Sort statements into groups. The list has the groups with an optional `{hint="…"}`,
+ *   their statements, and feedback. An `{example}` starts in its group.
+ */
 
 import { validateMarkerIds } from '../../model/lab/id-marker.ts'
 import { createParseResult, type ParseResult } from '../../model/lab/parse-result.ts'

@@ -112,8 +112,10 @@ export interface ChallengeTrial {
     readonly ignoresFaults?: boolean
   }[]
   /**
-   * Probes all promises of these methods, one write at a time, so the rate must be 0. With the
-   * fault `each-effect`, the writes are also repeated and interrupted.
+   * Probes all promises of these methods, one write at a time, so the rate must be 0. It reads
+   * before each write, at its deadlines, and after the final crash. With the fault `each-effect`,
+   * the write is also repeated, and an instance crashes at each of its effects, including those in
+   * consumers and relays.
    */
   readonly probedWrites?: readonly string[]
   /** Pauses an external service during the measured traffic. */

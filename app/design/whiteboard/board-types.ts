@@ -48,21 +48,49 @@ export interface TablePlacement {
   readonly indexes?: readonly (readonly string[])[]
 }
 
+/** `part-catalog.ts` lists the kinds of step that accept each part. */
 export type PartKind =
+  /**
+   * Keeps a non-empty result in a shared cache or, with `(memory)`, in each instance. An instance
+   * combines concurrent misses of a read.
+   */
   | 'cache'
+  /**
+   * Reads from a replica, and falls back to the primary for at most 10 concurrent reads per
+   * instance.
+   */
   | 'replica'
+  /** Continues in a consumer. With `skip`, the message's ID commits with the work. */
   | 'queue'
+  /**
+   * Continues in a consumer group. With `skip`, the offset commits with the work. After a `batch`,
+   * each partition gets one record.
+   */
   | 'log'
+  /** Stores the work in the caller's transaction. A relay delivers each row separately. */
   | 'outbox'
+  /** Joins the items of several callers, who all wait. */
   | 'batch'
+  /** Commits the step's statements together. */
   | 'transaction'
+  /** Deletes a cached result after the step. */
   | 'evict'
+  /** Continues with each item separately. */
   | 'split'
+  /** Continues after the caller's commit. */
   | 'afterCommit'
+  /** Continues without the caller. */
   | 'background'
+  /** Sends one class of input along the route `step:class`. */
   | 'fork'
+  /** Starts the job in every instance of a service. */
   | 'timer'
+  /** Returns URLs of the CDN. */
   | 'cdn'
+  /**
+   * Publishes through a shared cache, and continues in each subscribed instance of the entry
+   * service.
+   */
   | 'pubsub'
 
 /** `part-catalog.ts` lists the decisions of each part and their values. */

@@ -1,4 +1,11 @@
-/** Turns a kit and a board into an ordinary design. Nothing interprets the board at run time. */
+/**
+ * Turns a kit and a board into an ordinary design. Nothing interprets the board at run time.
+ *
+ * If another service owns a step's tables, the generator adds the call. It goes to one shard if the
+ * input contains the shard key, and otherwise to all. If a table lacks the shard key, every shard
+ * has a copy of it. A service without tables that names the same unsharded `database` queries them
+ * directly. A cache with `shards` divides a table by the first of its `shardKeys`.
+ */
 
 import { replaceRanges, type SourceReplacement } from '../../model/lab/source-tokens.ts'
 import type { DesignFiles } from '../challenge/challenge-library.ts'

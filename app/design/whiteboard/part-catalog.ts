@@ -1,4 +1,11 @@
-/** The parts that can lie on a route, and their decisions. Every challenge offers all of them. */
+/**
+ * The parts that a route can contain, and their decisions. Every challenge offers all of them.
+ *
+ * To add a part, add its name and decisions to `board-types.ts`. The compiler then requires its
+ * entries here and in `parse-board.ts`, `plan-functions.ts`, and `generate-design.ts`. If the part
+ * needs a machine, also extend `resolve-board.ts`, `check-route.ts`, and `edit-routes.ts`. In
+ * generated code, put a name that the learner chose only in a string or a comment.
+ */
 import { findKeyExpression, findStep } from './board-lookup.ts'
 import type { ProblemCode } from './board-problems.ts'
 import type { Board, DecisionName, Hop, PartKind } from './board-types.ts'

@@ -1,4 +1,33 @@
-/** Parses a challenge's `kit.ts` into plain data, without executing it. */
+/**
+ * Parses a challenge's `kit.ts` into plain data, without executing it.
+ *
+ * The comment of a handler or a function can have these tags:
+ *
+ * - `@operation SUMMARY`: Describes a handler in about three words.
+ * - `@read SUMMARY`, `@write SUMMARY`: The step returns a list. An empty list is a miss, and the
+ *   lists of several shards can be joined.
+ * - `@effect SUMMARY`: The step takes a list and returns nothing, so it can be delayed, batched, or
+ *   split.
+ * - `@job SUMMARY`: The step takes `{ limit }`, and only a timer starts it.
+ * - `@download SUMMARY`: The step takes `{ objectKeys }` and returns their URLs.
+ * - `@label TEXT`: What the overview shows instead of the name.
+ * - `@fixture`: Only the judge calls the handler, so it is not drawn.
+ * - `@stage N`: The first stage that needs the handler. A step follows its tables.
+ * - `@tables NAME…`: The step's tables, which must be in one place.
+ * - `@calls SERVICE`: The external service that the step calls.
+ * - `@push`: The effect sends each item to the devices of its `recipients`, which is a list of user
+ *   IDs.
+ * - `@key NAME EXPRESSION`: Derives a shard key from `input`. A field with the name of the key
+ *   needs no tag.
+ * - `@merge FIELD ORDER LIMIT`: Sorts the rows of several shards by a number, `ascending` or
+ *   `descending`, and keeps the first ones.
+ * - `@class NAME FUNCTION SUMMARY`: Declares a class of input, and the function that recognizes it.
+ * - `@refuses`: The step can throw a refusal, which a consumer or a relay does not retry.
+ * - `@optional`: While the effect's tables are unplaced, the statements that call it are omitted.
+ *   Otherwise, the whole handler is.
+ * - `@when CHOICE OPTION`, `@when TABLE STORE`: The function applies only under this condition.
+ * - `@variant NAME`: The function replaces an earlier one with the same input and result.
+ */
 import { parse } from '@babel/parser'
 import type { FunctionDeclaration, Node, Statement } from '@babel/types'
 import type { Challenge } from '../challenge/challenge-library.ts'

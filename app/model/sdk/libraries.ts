@@ -1,4 +1,16 @@
-/** Lists the npm packages that services can import. The build bundles them into `out/libraries`. */
+/**
+ * Lists the npm packages that services can import. The build bundles them into `out/libraries`.
+ *
+ * To add a library:
+ *
+ * 1. Pin the package in `devDependencies`, and list it here with its entry points.
+ * 2. If it loads a Node.js module that the realm lacks, add the module to
+ *    `app/model/protocol/builtin-modules.ts` and implement it in `app/simulation/runtime/modules`.
+ * 3. Add a probe to `tests/libraries/probes`, which runs the same code in the simulation and on
+ *    Node.js, and list the package in `docs/libraries.md`.
+ *
+ * An upgrade can change the fingerprints of labs that use the library.
+ */
 
 export interface BundledPackage {
   readonly name: string

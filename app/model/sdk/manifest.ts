@@ -1,6 +1,22 @@
 /**
  * Lists every name that the SDK provides. The compiler and both hosts derive their lists from this
  * table, and the type checker requires one entry for each value that `orrery.d.ts` exports.
+ *
+ * To add a function:
+ *
+ * 1. Declare it in `orrery.d.ts`, with a comment for the editor, and add it and its types here. A
+ *    function for `lab.ts` or `checks.ts` is a `labExport`, which needs only an implementation in
+ *    `app/simulation/runtime/sdk/lab-builders.ts`.
+ * 2. Implement it in the factory of its `group`, in that folder. If it records an event, set
+ *    `tracksLine`, and the compiler rewrites `name(a)` to `$name(line, a)`. Take time and random
+ *    numbers only from the simulation. Do nothing if `instance.alive` is false, because code can
+ *    still run after a crash.
+ * 3. Provide it on threads in `app/simulation/threads/instance-sdk.ts`. If it needs state outside
+ *    its instance, define a message in `messages.ts` and handle it in `instance-thread-proxy.ts`.
+ * 4. Validate its arguments with `checkArgument` and `checkOptions` on both hosts, and add a row
+ *    for each to `tests/globals/argument-table.ts`.
+ * 5. Test it, describe it in `docs/services.md`, and run `npm run typecheck` and `npx vitest run
+ *    sdk-exports.test globals/arguments`.
  */
 import { type FaultKind, faultKinds } from './fault-kinds.ts'
 import type * as Sdk from './orrery.d.ts'

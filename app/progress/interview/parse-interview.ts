@@ -1,4 +1,22 @@
-/** Parses a challenge's `interview.md`. `docs/whiteboard-kits.md` describes the syntax. */
+/**
+ * Parses a challenge's `interview.md`. `docs/whiteboard-kits.md` has the rules for authors.
+ *
+ * The title is the interviewer's opening sentence, and the stages come from the challenge. The file
+ * has these sections:
+ *
+ * - `## Clarify` has one `{ask=5}` with five `{correct}` items and at least three real questions
+ *   that matter less. A list below it says why each correct item matters, and each of its entries
+ *   starts with the item's `{#id}`.
+ * - `## Estimate` has about four questions at the scale of production. In one, the learner chooses
+ *   the factor that `{assume}` describes. The text below each says what the number means for the
+ *   design.
+ * - `## Model` has `{#api}` and `{#schema}` as free text, each above what a good answer contains.
+ * - `## Discuss` has about four questions, each above its explanation or model answer. A question
+ *   with a list is a choice, and one without a list takes free text.
+ *
+ * Each of those texts ends with a lab, as in `{review=caching}`, or with a heading of a guide, as
+ * in `{review=estimation/count-the-servers}`.
+ */
 import { parseQuestion } from '../../content/guide/parse-question.ts'
 import type { ChoiceQuestion, Question } from '../../content/guide/question-types.ts'
 import { validateMarkerIds } from '../../model/lab/id-marker.ts'

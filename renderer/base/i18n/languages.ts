@@ -1,6 +1,9 @@
 /**
  * Lists the available languages and switches between them. Each language is a JSON file next to
  * each `en.json`.
+ *
+ * To add one, copy each `en.json` to a file such as `fr.json`, translate it, and add the tag to
+ * `electronLanguages` in `electron-builder.yml`. The language then appears in the Appearance menu.
  */
 import { createStore } from '../../create-store.ts'
 import { type PartialUiMessages, setTranslationLanguage } from './translate.ts'

@@ -1,4 +1,9 @@
-/** Tracks which layout shows the open lab. */
+/**
+ * Tracks which layout shows the open lab.
+ *
+ * The URL names the layout only if the rest of it implies another one: a link to an exercise opens
+ * Solve, and a link to a run opens Explore.
+ */
 import { createStore } from '../../create-store.ts'
 
 /** The layouts in tab order. */

@@ -1,3 +1,18 @@
+/**
+ * Lists the drawing of each kind of figure. To add a kind:
+ *
+ * 1. Declare its data in `app/model/sdk/views`. Export it from `orrery.d.ts`, add it to
+ *    `ViewDataByKind`, and list the new types in `app/model/sdk/manifest.ts`.
+ * 2. Write its parser and its parts in `app/simulation/runtime/views/kinds`, and list it in
+ *    `view-kinds.ts`.
+ * 3. Write its drawing in `renderer/panes/figure/kinds`, and list it here. A drawing is a pure
+ *    function of its data and a `Frame`, and it must fit into 800×460 px. Build it from
+ *    `renderer/panes/figure/parts`. It needs no handlers: pass `event` to a dot, a cell, or a pill,
+ *    or set `data-event` or `data-machine` on any other element. A machine shows its faults if it
+ *    is an `InstanceBox` or a `MachineOutline`, or if its label uses `labelMachine`.
+ * 4. Put its strings in `en.json` and `de.json` next to the drawing, and list the English file in
+ *    `renderer/base/i18n/english.ts`.
+ */
 import type { DrawnDataByKind } from '../../../app/model/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
 import { architecture } from './kinds/architecture/architecture.tsx'

@@ -1,4 +1,9 @@
-/** The commands that switch layouts, directly or because another command needs an instrument. */
+/**
+ * The commands that switch layouts, directly or because another command needs an instrument.
+ *
+ * A pane registers the handlers of its commands while it is mounted. If the current layout lacks
+ * that pane, a fallback handler opens it and repeats the command.
+ */
 import {
   type CommandHandlers,
   runCommandAfter,

@@ -1,6 +1,19 @@
 /**
  * The memory layout of this exact PostgreSQL build: constants, variables, stack, and heap.
  * `memory-layout.test.ts` verifies each number against the running instance.
+ *
+ * To upgrade PGlite:
+ *
+ * 1. Change the exact version in `package.json`, run `npm install`, and confirm that a clean `npm
+ *    ci` succeeds. The build recreates the database image.
+ * 2. Run `memory-layout.test.ts`, and update the constants below from its failures.
+ * 3. Run `npx vitest run workers/postgres`. If the image fails to build or differs between builds,
+ *    check the replaced clock and random imports in `deterministic-env.ts` and the module hooks in
+ *    `pglite-module.ts`. If the bundled extensions changed, update
+ *    `app/simulation/postgres/embedded/supported-extensions.ts`.
+ * 4. Run `npm run test:full -- --thorough`. A new PostgreSQL version can change plans, page counts,
+ *    and error messages. Treat a changed fingerprint as a change to the simulation (see
+ *    "Verification records" in `docs/development.md`), and verify the lessons of the affected labs.
  */
 import type { PostgresModule } from './pglite-types.ts'
 
