@@ -17,20 +17,38 @@ function addBase64UrlEncoding(source: string): string {
 const argumentErrorPattern =
   /new TypeError\(\s+'The (first argument must be one of[^;]+?\(typeof value\)|"value" argument must not be of type number.*)\s+\)/g
 const argumentErrorSource = `
-function createArgumentError (value) {
+function createArgumentError (value, argument = 'first',
+  expected = 'of type string or an instance of Buffer, ArrayBuffer, or Array or an Array-like Object') {
   const received = value == null ? value
     : typeof value === 'object' ? 'an instance of ' + value.constructor?.name
-    : 'type ' + typeof value + ' (' + String(value) + ')'
-  const expected = 'of type string or an instance of Buffer, ArrayBuffer, or Array or an Array-like Object'
-  const error = new TypeError('The first argument must be ' + expected + '. Received ' + received)
+    : 'type ' + typeof value + ' (' + (typeof value === 'string' ? "'" + value + "'" : String(value)) + ')'
+  const error = new TypeError('The ' + argument + ' argument must be ' + expected + '. Received ' + received)
   return Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' })
-}`
+}
+exports.Blob = Blob
+exports.File = File`
+
+const otherArgumentErrors: readonly (readonly [pattern: RegExp, args: string])[] = [
+  [
+    /new TypeError\(\s+'The "string" argument must be one[^)]+\)/,
+    `string, '"string"', 'of type string or an instance of Buffer or ArrayBuffer'`,
+  ],
+  [
+    /(?<=isBuffer\(buf\)\) \{\s+throw )new TypeError\('"list"[^)]+\)/,
+    `buf, '"list[' + i + ']"', 'an instance of Buffer or Uint8Array'`,
+  ],
+]
 
 /** `Buffer.from` of a missing header is a common failure, and handlers test its code. */
 function addArgumentErrorCode(source: string): string {
   if (source.match(argumentErrorPattern)?.length !== 3)
     throw new Error('Cannot patch the buffer package: expected 3 errors about the first argument.')
-  return source.replace(argumentErrorPattern, 'createArgumentError(value)') + argumentErrorSource
+  let patched = source.replace(argumentErrorPattern, 'createArgumentError(value)')
+  for (const [pattern, args] of otherArgumentErrors) {
+    if (!pattern.test(patched)) throw new Error(`Cannot patch the buffer package: no ${pattern}.`)
+    patched = patched.replace(pattern, `createArgumentError(${args})`)
+  }
+  return patched + argumentErrorSource
 }
 
 export const patchBuffer = (source: string): string =>

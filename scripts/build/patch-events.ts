@@ -27,6 +27,46 @@ const onceWithSignal = `function onceWithSignal(emitter, name, signal) {
   });
 }`
 
+const iterateEvents = `module.exports.on = function on(emitter, name, { signal, close = [] } = {}) {
+  const queue = [];
+  let failure = null;
+  let isClosed = false;
+  let wake = () => {};
+  const isEmitter = typeof emitter.on === 'function';
+  const stop = () => {
+    isClosed = true;
+    for (const [event, listener] of listeners)
+      emitter[isEmitter ? 'removeListener' : 'removeEventListener'](event, listener);
+    signal?.removeEventListener('abort', onAbort);
+    wake();
+  };
+  const onError = (error) => { failure = { error }; stop(); };
+  const onAbort = () => {
+    const error = new Error('The operation was aborted', { cause: signal.reason });
+    onError(Object.assign(error, { code: 'ABORT_ERR', name: 'AbortError' }));
+  };
+  const listeners = [[name, (...args) => { queue.push(args); wake(); }], ...close.map((event) => [event, stop])];
+  if (isEmitter && name !== 'error') listeners.push(['error', onError]);
+  for (const [event, listener] of listeners) emitter[isEmitter ? 'on' : 'addEventListener'](event, listener);
+  signal?.addEventListener('abort', onAbort);
+  if (signal?.aborted) onAbort();
+  return (async function* () {
+    try {
+      while (queue.length > 0 || !isClosed) {
+        if (queue.length > 0) yield queue.shift();
+        else await new Promise((resolve) => { wake = resolve; });
+      }
+      if (failure !== null) throw failure.error;
+    } finally {
+      stop();
+    }
+  })();
+};
+module.exports.setMaxListeners = function setMaxListeners(count = 10, ...targets) {
+  if (targets.length === 0) EventEmitter.defaultMaxListeners = count;
+  for (const target of targets) target.setMaxListeners?.(count);
+};`
+
 function insertAfter(source: string, header: string, statement: string): string {
   if (!source.includes(header)) throw new Error(`Cannot patch the events package: no '${header}'.`)
   return source.replace(header, `${header} ${statement};`)
@@ -36,5 +76,5 @@ export function patchEvents(source: string): string {
   const warn = `if (arguments[0]?.captureRejections) require('orrery:warnings').warn('${captureWarning}')`
   const wait = 'if (arguments[2]?.signal) return onceWithSignal(emitter, name, arguments[2].signal)'
   const withWarning = insertAfter(source, constructorHeader, warn)
-  return `${insertAfter(withWarning, onceHeader, wait)}\n${onceWithSignal}`
+  return `${insertAfter(withWarning, onceHeader, wait)}\n${onceWithSignal}\n${iterateEvents}`
 }

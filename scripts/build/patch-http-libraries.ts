@@ -43,6 +43,11 @@ const axiosEdits: readonly PackageEdit[] = [
     'new URL(fullPath, urlBase)',
     String.raw`new URL(String(fullPath).replace(/^(https?:\/\/[\w.-]+)#(?=\d+([:/?]|$))/, (_, host) => host + '-'), urlBase)`,
   ],
+  [
+    adapter,
+    'function handleResponse(res) {',
+    "function handleResponse(res) { res._isReadWhole = responseType !== 'stream' && !onDownloadProgress;",
+  ],
   [adapter, "utils.kindOf(process) === 'process'", 'true'],
 ]
 

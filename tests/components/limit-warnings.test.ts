@@ -43,12 +43,14 @@ test.each([
     /stale-if-error/,
   ],
   ["fetch(cdn.getUrl('a'), { dispatcher: {} })", /'dispatcher' is ignored/],
-  ["new Response('').blob()", /blob\(\)/],
+  ["new Response('').body.tee()", /tee\(\)/],
   ["createHash('sha3-256')", /sha3-256/],
   ['new EventEmitter({ captureRejections: true })', /captureRejections/],
   ["await cache.set('key', {})", /argument 2 of SET must be a string, but is an object/],
-  ['inspect({ a: 1 })', /formats values as the log does/],
+  ['inspect({ a: 1 }, { colors: true })', /ignores the option colors/],
   ["new Date().toLocaleDateString('de')", /differs between machines/],
+  ["new Intl.DateTimeFormat('en', { timeZone: 'Asia/Tokyo' })", /'Asia\/Tokyo'.*Use 'UTC'/],
+  ["new Intl.NumberFormat('de-DE')", /'de-DE'.*Use 'en-US'/],
   ["db.query('copy a from stdin')", /COPY/],
 ])('warns once at the line of %s', async (statement, message) => {
   const body = `for (const _ of [1, 2]) try { await ${statement} } catch {}

@@ -52,6 +52,8 @@ test('provides the declared members of global classes', () => {
     URL: ['https://a.b'],
     Request: ['https://a.b'],
     Headers: [],
+    Blob: [],
+    File: [[], 'a.txt'],
     TextDecoder: [],
   }
   for (const [name, text] of declarations) {

@@ -132,11 +132,11 @@ test.each([
   ["app.get('/', (req, res) => res.sendFile('/a.txt'))", 'res.sendFile() is not available'],
   ["app.get('/', (req, res) => res.render('home'))", 'res.render() is not available'],
   [
-    "app.get('/', async (req, res) => { res.write('a'); await delay(5); res.end() })",
+    "app.get('/', async (req, res) => { res.write('a'); await delay(1100); res.end() })",
     'cannot be streamed',
   ],
   ["app.get('/', (req, res) => res.json(req.socket.bytesRead))", "has no 'bytesRead'"],
-  ['server.keepAliveTimeout = 100', 'ignores its keepAliveTimeout'],
+  ['server.maxConnections = 100', 'ignores its maxConnections'],
 ])('warns about %s', async (code, warning) => {
   const server = withExpress(`const server = app.listen(3000)\n${code}`)
   const { result } = await run(server, '', "await (await fetch('http://shop:3000')).text()")

@@ -51,8 +51,8 @@ test('runs timers, ticks, hashes, and random values of libraries on threads', as
 
 test.each([
   [
-    "import { scryptSync } from 'node:crypto'; scryptSync('a', 'b', 8)",
-    "`scryptSync` from 'node:crypto' is not available in the simulation. Only hashes, HMAC,",
+    "import { createSign } from 'node:crypto'; createSign('sha256')",
+    "`createSign` from 'node:crypto' is not available in the simulation. Only hashes, HMAC,",
   ],
   [
     "import { createHash } from 'node:crypto'; createHash('sha3-256')",
@@ -61,10 +61,6 @@ test.each([
   [
     "import { X509Certificate } from 'node:crypto'; log(X509Certificate)",
     "'crypto' has no export named `X509Certificate` in the simulation.",
-  ],
-  [
-    "import { setInterval } from 'node:timers/promises'; setInterval(5)",
-    "`setInterval` from 'node:timers/promises' is not available in the simulation.",
   ],
   [
     "import { RateLimiterClusterMaster as Master } from 'rate-limiter-flexible'; new Master()",

@@ -12,7 +12,7 @@ import { isIP } from '../../app/simulation/runtime/modules/utilities/is-ip.ts'
 import { createPathModule } from '../../app/simulation/runtime/modules/utilities/path.ts'
 import { createQueryStringModule } from '../../app/simulation/runtime/modules/utilities/querystring.ts'
 import { createUrlModule } from '../../app/simulation/runtime/modules/utilities/url.ts'
-import { formatMessage } from '../../app/simulation/runtime/sdk/console.ts'
+import { formatMessage } from '../../app/simulation/runtime/sdk/inspect/format-message.ts'
 
 type Task = (...args: never[]) => unknown
 

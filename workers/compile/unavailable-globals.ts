@@ -24,13 +24,12 @@ const noEval = 'Define the function directly in your code'
 const noGlobal =
   'Instances do not share memory. Refer to a global such as `Date` or `Math` by its name'
 const noLanguage =
-  'Its output differs between machines. Sort with `localeCompare`, and format with `toFixed` or `toISOString`'
+  'Only services can use it. Sort with `localeCompare`, and format with `toLocaleString`'
 const noTimes = 'Only services can use it. In a lab file, schedule events with loads and faults'
 
 /** Globals that would expose real time, randomness, scheduling, or the machine. */
 export const unavailableGlobalAdvice = createAdviceTable([
   ['XMLHttpRequest', 'Use `fetch`'],
-  ['FormData', 'Send JSON or `URLSearchParams` as the body'],
   ['WebSocket', 'Only services can open connections, so write the client as a service'],
   ['EventSource', 'Use a `WebSocket`, or long polling with `fetch`'],
   ['BroadcastChannel MessageEvent CloseEvent ErrorEvent', noBroker],
@@ -39,7 +38,7 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ['WeakRef FinalizationRegistry gc', noMemory],
   ['process Deno Bun navigator Navigator', noProcess],
   ['__dirname __filename localStorage sessionStorage indexedDB Storage caches', noFiles],
-  ['Blob File FileReader', noFiles],
+  ['FileReader', 'Use the `text` or `bytes` method of the blob'],
   ['window document alert confirm prompt location history', noPage],
   ['addEventListener removeEventListener dispatchEvent postMessage', noBroker],
   ['global globalThis', noGlobal],

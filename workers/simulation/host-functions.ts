@@ -1,8 +1,9 @@
 /** Implements web platform APIs with Node.js for the realm, which has no access to Node.js. */
-import { createHash } from 'node:crypto'
+import { createHash, pbkdf2Sync, scryptSync } from 'node:crypto'
 import { types } from 'node:util'
 import {
   type HostFunctions,
+  type KeyDerivation,
   urlPartNames,
 } from '../../app/simulation/runtime/globals/host-functions.ts'
 
@@ -53,4 +54,22 @@ export const nodeHostFunctions: Omit<HostFunctions, 'runLua'> = {
       Uint8Array.prototype.set.call(into, digest)
       return digest.length
     }) ?? 0,
+  deriveKey(method, password, salt, into) {
+    try {
+      if (![password, salt, into].every(isBytes)) return 'ERR_INVALID_ARG_TYPE\nExpected bytes'
+      const how = JSON.parse(method) as KeyDerivation
+      // The getter of the host ignores a `length` that lab code has defined.
+      const size = Reflect.get(Uint8Array.prototype, 'length', into)
+      const key =
+        'scrypt' in how
+          ? scryptSync(password, salt, size, how.scrypt)
+          : pbkdf2Sync(password, salt, how.iterations, size, how.digest.replace('-', ''))
+      Uint8Array.prototype.set.call(into, key)
+      return null
+    } catch (error) {
+      // The details that OpenSSL appends depend on its version.
+      const { code, message } = error as NodeJS.ErrnoException
+      return `${code}\n${message.split(':')[0]}`
+    }
+  },
 }

@@ -128,7 +128,7 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the requests of axios, which now uses its Node.js adapter',
       'the headers, timeouts, and connection events of Express and node:http',
       'the default headers of fetch and @hono/node-server, the signal of events.once, localized dates, and the type errors of Redis commands and hashes',
-      'process.argv, and the placeholders of console.log',
+      'process.argv, the placeholders of console.log, the text of util.inspect, and the messages of JSON.parse, atob, and argument errors',
       'the delivery limits, priorities, delayed retries, and length limits of quorum queues, and the headers and errors of the AMQP broker, which now follows RabbitMQ 4.3',
     ].join('; '),
   ],

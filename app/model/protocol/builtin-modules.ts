@@ -34,13 +34,13 @@ export const builtinModules = {
   zlib: { requires: [], isInternal: true },
   querystring: { requires: [] },
   url: { requires: [] },
-  util: { requires: ['timers/promises'] },
+  util: { requires: ['process', 'timers/promises'] },
   'orrery:env-file': { requires: [], isInternal: true },
   'orrery:amqp-socket': { requires: ['buffer', 'stream'], isInternal: true },
   'orrery:kafka-socket': { requires: ['buffer', 'stream'], isInternal: true },
   'orrery:client-hooks': { requires: [], isInternal: true },
   'orrery:global': { requires: ['process'], isInternal: true },
-  'orrery:intl': { requires: ['process'], isInternal: true },
+  'orrery:intl': { requires: [], isInternal: true },
   'orrery:warnings': { requires: [], isInternal: true },
 } as const satisfies Record<string, BuiltinModuleInfo>
 
@@ -59,6 +59,7 @@ export interface LinkedGlobal {
 const nodeGlobals: ReadonlyMap<string, LinkedGlobal> = new Map([
   ['Buffer', { from: 'buffer', name: 'Buffer' }],
   ['process', { from: 'process', name: 'default' }],
+  ['Intl', { from: 'orrery:intl', name: 'default' }],
 ])
 
 /** The linked globals that services and their modules can use. */
@@ -71,5 +72,4 @@ export const libraryLinkedGlobals: ReadonlyMap<string, LinkedGlobal> = new Map([
   ...nodeGlobals,
   ['globalThis', { from: 'orrery:global', name: 'default' }],
   ['global', { from: 'orrery:global', name: 'default' }],
-  ['Intl', { from: 'orrery:intl', name: 'default' }],
 ])

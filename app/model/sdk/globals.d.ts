@@ -238,7 +238,42 @@ declare function fetch(input: RequestInfo | URL, init?: RequestInit): Promise<Re
 
 type RequestInfo = Request | string
 type HeadersInit = Headers | Iterable<readonly string[]> | Readonly<Record<string, string>>
-type BodyInit = string | BufferSource | URLSearchParams | ReadableStream
+type BodyInit = string | BufferSource | Blob | FormData | URLSearchParams | ReadableStream
+type BlobPart = string | BufferSource | Blob
+declare class Blob {
+  constructor(parts?: Iterable<BlobPart>, options?: { type?: string })
+  readonly size: number
+  readonly type: string
+  slice(start?: number, end?: number, type?: string): Blob
+  text(): Promise<string>
+  bytes(): Promise<Uint8Array<ArrayBuffer>>
+  arrayBuffer(): Promise<ArrayBuffer>
+  stream(): ReadableStream
+}
+declare class File extends Blob {
+  constructor(
+    parts: Iterable<BlobPart>,
+    name: string,
+    options?: { type?: string; lastModified?: number },
+  )
+  readonly name: string
+  readonly lastModified: number
+}
+type FormDataEntryValue = string | File
+/** The fields of a form. As a body, it is sent as `multipart/form-data`. */
+declare class FormData {
+  append(name: string, value: string | Blob, fileName?: string): void
+  set(name: string, value: string | Blob, fileName?: string): void
+  delete(name: string): void
+  get(name: string): FormDataEntryValue | null
+  getAll(name: string): FormDataEntryValue[]
+  has(name: string): boolean
+  forEach(task: (value: FormDataEntryValue, name: string, all: FormData) => void): void
+  entries(): IterableIterator<[string, FormDataEntryValue]>
+  keys(): IterableIterator<string>
+  values(): IterableIterator<FormDataEntryValue>
+  [Symbol.iterator](): IterableIterator<[string, FormDataEntryValue]>
+}
 /**
  * The body of a request or a response. You can pass it to another request or response, or read it
  * as a single chunk. Other streams are not available.
@@ -261,8 +296,9 @@ interface HttpBody {
   json(): Promise<any>
   bytes(): Promise<Uint8Array<ArrayBuffer>>
   arrayBuffer(): Promise<ArrayBuffer>
-  /** Parses a URL-encoded form. Multipart forms are not supported. */
-  formData(): Promise<URLSearchParams>
+  blob(): Promise<Blob>
+  /** Parses a URL-encoded or multipart form. */
+  formData(): Promise<FormData>
 }
 interface RequestInit {
   /** Defaults to `GET`. */

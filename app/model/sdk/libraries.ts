@@ -36,6 +36,8 @@ export const bundledPackages: readonly BundledPackage[] = [
     subpaths: [
       ...['basic-auth', 'bearer-auth', 'combine', 'context-storage', 'cookie', 'cors', 'factory'],
       ...['etag', 'http-exception', 'jwt', 'logger', 'request-id', 'timeout', 'validator'],
+      ...['accepts', 'body-limit', 'csrf', 'html', 'ip-restriction', 'language', 'method-override'],
+      ...['powered-by', 'pretty-json', 'route', 'secure-headers', 'timing', 'trailing-slash'],
     ],
   },
   { name: 'jose', subpaths: ['errors'] },

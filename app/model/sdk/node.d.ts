@@ -171,7 +171,14 @@ declare module 'node:events' {
       options?: { signal?: AbortSignal },
     ): Promise<any[]>
 
-    export { EventEmitter, once }
+    /** Iterates over the arguments of each event, and throws if an `error` event occurs. */
+    function on(
+      emitter: Emitter,
+      name: string | symbol,
+      options?: { signal?: AbortSignal; close?: string[] },
+    ): AsyncIterableIterator<any[]>
+
+    export { EventEmitter, on, once }
   }
   export = EventEmitter
 }
@@ -191,8 +198,46 @@ declare module 'node:crypto' {
 
   /** Starts a hash. The algorithms are `md5`, `sha1`, `sha256`, `sha384`, and `sha512`. */
   function createHash(algorithm: string): Hash
+  /** Returns the digest of `data`, by default in hexadecimal. */
+  function hash(algorithm: string, data: BinaryLike, encoding?: DigestEncoding): string
   /** Starts a keyed hash, with the same algorithms as `createHash`. */
   function createHmac(algorithm: string, key: BinaryLike): Hmac
+  type KeyCallback = (error: Error | null, key: Buffer) => void
+  interface ScryptOptions {
+    N?: number
+    r?: number
+    p?: number
+    maxmem?: number
+  }
+  /** Derives a key from a password. This takes no virtual time, so model its cost with `work`. */
+  function scryptSync(
+    password: BinaryLike,
+    salt: BinaryLike,
+    size: number,
+    options?: ScryptOptions,
+  ): Buffer
+  function scrypt(
+    password: BinaryLike,
+    salt: BinaryLike,
+    size: number,
+    ...rest: [KeyCallback] | [ScryptOptions, KeyCallback]
+  ): void
+  /** Derives a key from a password. This takes no virtual time, so model its cost with `work`. */
+  function pbkdf2Sync(
+    password: BinaryLike,
+    salt: BinaryLike,
+    iterations: number,
+    size: number,
+    digest: string,
+  ): Buffer
+  function pbkdf2(
+    password: BinaryLike,
+    salt: BinaryLike,
+    iterations: number,
+    size: number,
+    digest: string,
+    callback: KeyCallback,
+  ): void
   /** Returns a version 4 UUID that is derived from the run's seed. */
   function randomUUID(): string
   /** Returns random bytes that are derived from the run's seed. */
@@ -251,6 +296,8 @@ declare module 'node:timers/promises' {
   }
   /** Resolves with `value` after `ms` of virtual time. */
   function setTimeout<T = void>(ms?: number, value?: T, options?: TimerOptions): Promise<T>
+  /** Yields `value` every `ms` of virtual time. */
+  function setInterval<T = void>(ms?: number, value?: T, options?: TimerOptions): AsyncIterable<T>
   /** Resolves with `value` after the current event, at the same virtual time. */
   function setImmediate<T = void>(value?: T, options?: TimerOptions): Promise<T>
 }
@@ -476,9 +523,13 @@ declare module 'node:url' {
 }
 declare module 'node:util' {
   function promisify(task: (...args: any[]) => unknown): (...args: any[]) => Promise<any>
-  /** Objects are formatted as in the log. */
+  function callbackify(task: (...args: any[]) => Promise<unknown>): (...args: any[]) => void
+  function isDeepStrictEqual(a: unknown, b: unknown): boolean
   function format(...values: unknown[]): string
-  function inspect(value: unknown): string
+  function inspect(
+    value: unknown,
+    options?: { depth?: number | null; breakLength?: number; maxArrayLength?: number | null },
+  ): string
 }
 declare module 'https' {
   export * from 'node:https'

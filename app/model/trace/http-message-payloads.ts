@@ -39,10 +39,16 @@ export interface HttpRequestMessage extends HttpMessage {
   readonly port?: number
 }
 
+/** The key of headers that the client receives. The trace omits them, as it does all symbols. */
+export const untracedHeaders = Symbol('untracedHeaders')
+
 export interface HttpResponseMessage extends HttpMessage {
+  [untracedHeaders]?: HttpHeaderRecord
   readonly status: number
   /** Present only if it is not the standard reason phrase. */
   readonly statusText?: string
+  /** Set if the server wrote the body over time. It still arrives as a whole. */
+  readonly isStreamed?: true
 }
 
 function isHttpMessage(value: unknown): value is HttpMessage {

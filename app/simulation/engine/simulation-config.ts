@@ -32,6 +32,7 @@ export interface SimulatedServiceConfig {
   readonly regions: readonly string[]
   readonly routes?: readonly string[]
   readonly sendsHonoHeaders?: boolean
+  readonly usesNodeHttp?: boolean
   readonly versions: readonly string[]
   readonly boot: (instance: ServiceInstance) => unknown
 }

@@ -285,6 +285,12 @@ export class Simulation implements SimulationContext {
     return bytes
   }
 
+  /** Attaches text to the latest row, but hashes `summary` in its place. */
+  payloadWithSummary(text: string, summary: string): void {
+    if (text !== summary) this.recorder.hashNextPayloadAs?.(summary)
+    this.payload(text)
+  }
+
   uncaught(
     error: unknown,
     instance: ServiceInstance | null,

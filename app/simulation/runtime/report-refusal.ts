@@ -12,12 +12,16 @@ export function sendRefusalsTo(simulation: Simulation | null): void {
   sim = simulation
 }
 
+/** Returns the encoded line of the innermost frame in a lab's file, or of the last `await`. */
+export function findRunningLine(): number {
+  const frame = findErrorSourceLocation(new Error())
+  return encodeLine(frame.file, frame.line ?? 0) || asyncContext.line
+}
+
 /** Warns once per run that the running code uses something that the simulation lacks. */
 export function warnAtRunningCode(message: string): void {
   if (!sim?.current?.alive) return
-  const frame = findErrorSourceLocation(new Error())
-  const line = encodeLine(frame.file, frame.line ?? 0) || asyncContext.line
-  warnAboutLimit({ sim, instance: sim.current, line }, message)
+  warnAboutLimit({ sim, instance: sim.current, line: findRunningLine() }, message)
 }
 
 /** Returns its argument, as in `throw reportRefusal(new TypeError(message))`. */

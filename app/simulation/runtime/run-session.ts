@@ -74,7 +74,7 @@ import type { RunInputs } from './run-inputs.ts'
 import type { FinishedRunOutcome, RunEvaluationOptions } from './run-outcome.ts'
 import { resolveScenarioFaults, resolveScenarioLoads } from './scenario-lists.ts'
 import { createSdkBindingLookup } from './sdk/create-sdk.ts'
-import { importsHonoServer } from './sdk/default-response-headers.ts'
+import { importsHonoServer, importsNodeServer } from './sdk/default-response-headers.ts'
 import {
   hasPerInstanceDatabase,
   resolveServiceCores,
@@ -246,6 +246,7 @@ export class RunSession {
         routes: spec.routes ?? (component === null ? [] : ['/*']),
         sendsHonoHeaders:
           component === null && !this.#input.omitsHonoHeaders && importsHonoServer(services[name]!),
+        usesNodeHttp: component === null && importsNodeServer(services[name]!),
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
           if (!this.#input.sharesClockOrigin) instance.markStarted(this.sim.now)

@@ -30,7 +30,7 @@ import { awaitSourceLineHeaderIndex } from './trace-memory.ts'
 /** The description of a service that is sent to instance threads. */
 export type DeployedServiceInfo = Pick<
   DeployedService,
-  'name' | 'versions' | 'regions' | 'routes' | 'sendsHonoHeaders' | 'component'
+  'name' | 'versions' | 'regions' | 'routes' | 'sendsHonoHeaders' | 'usesNodeHttp' | 'component'
 > & {
   readonly instances: readonly { readonly name: string; readonly region: string }[]
 }
@@ -184,13 +184,23 @@ export class ThreadCoordinator extends RealTimeSimulation {
       database: getInstanceDatabaseName(instance),
       lanes: [...this.recorder.lanes],
       deployed: [...this.deployment.services.values()].map(
-        ({ name, versions, regions, routes, sendsHonoHeaders, component, replicas }) => {
+        ({
+          name,
+          versions,
+          regions,
+          routes,
+          sendsHonoHeaders,
+          usesNodeHttp,
+          component,
+          replicas,
+        }) => {
           return {
             name,
             versions,
             regions,
             routes,
             sendsHonoHeaders,
+            usesNodeHttp,
             component,
             instances: replicas.map(({ name, region }) => ({ name, region })),
           }

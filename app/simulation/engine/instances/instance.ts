@@ -77,6 +77,8 @@ export interface DeployedService {
   readonly routes: readonly string[]
   /** Whether its HTTP responses have the default headers of `@hono/node-server`. */
   readonly sendsHonoHeaders?: boolean
+  /** Whether the service can have a server of `node:http`, which reveals the order of headers. */
+  readonly usesNodeHttp?: boolean
   /** The available code versions. The service is initially deployed with the first. */
   readonly versions: readonly string[]
   /**

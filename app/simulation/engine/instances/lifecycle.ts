@@ -39,6 +39,7 @@ export function declareService(sim: CrashFaultContext, plan: SimulatedServiceCon
     regions: plan.regions,
     routes: plan.routes ?? [],
     sendsHonoHeaders: plan.sendsHonoHeaders,
+    usesNodeHttp: plan.usesNodeHttp,
     versions: plan.versions,
     boot: plan.boot,
     replicas: [],

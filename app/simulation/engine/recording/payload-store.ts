@@ -24,6 +24,12 @@ export class TracePayloadStore {
   #hashedOffset = 0
   /** The global offset of the current chunk. */
   #base = 0
+  /**
+   * Takes over the hashing once a stored value differs from the hashed one. The ends of chunks
+   * decide the order in which rows and payloads are hashed, so stored values must not move them.
+   */
+  #hashedCopy: TracePayloadStore | null = null
+  #nextSummary: string | null = null
 
   constructor(
     options: {
@@ -58,6 +64,27 @@ export class TracePayloadStore {
 
   /** Writes a value, which then ends at {@link end}, and returns its size in bytes. */
   put(value: unknown): number {
+    const summary = this.#nextSummary
+    this.#nextSummary = null
+    if (this.#hashedCopy === null) return this.#write(summary ?? value)
+    const hashedBytes = this.#hashedCopy.put(summary ?? value)
+    return this.isStoring ? this.#write(value) : hashedBytes
+  }
+
+  /** Hashes `summary` instead of the next value. */
+  hashNextAs(summary: string): void {
+    if (this.#hash === null) return
+    this.#nextSummary = summary
+    if (this.#hashedCopy !== null || !this.isStoring) return
+    const options = { keep: false, limitBytes: 0, shownBytes: 0, hash: this.#hash }
+    const copy = new TracePayloadStore(options, (bytes) => new ArrayBuffer(bytes))
+    copy.#writer.bytes.set(this.#writer.bytes.subarray(0, this.#offset))
+    copy.#offset = this.#offset
+    copy.#hashedOffset = this.#hashedOffset
+    this.#hashedCopy = copy
+  }
+
+  #write(value: unknown): number {
     let end = this.#writer.put(value, this.#offset)
     if (end < 0) {
       this.#startNextChunk()
@@ -75,7 +102,7 @@ export class TracePayloadStore {
   }
 
   #startNextChunk(): void {
-    this.hashNew()
+    if (this.#hashedCopy === null) this.hashNew()
     this.#offset = 0
     this.#hashedOffset = 0
     if (!this.isStoring) return
@@ -91,6 +118,10 @@ export class TracePayloadStore {
 
   /** Hashes the bytes that were written since the previous call. */
   hashNew(): void {
+    if (this.#hashedCopy !== null) {
+      this.#hashedCopy.hashNew()
+      return
+    }
     if (this.#hash === null || this.#offset === this.#hashedOffset) return
     this.#hash.update(this.#writer.bytes.subarray(this.#hashedOffset, this.#offset))
     this.#hashedOffset = this.#offset

@@ -151,6 +151,11 @@ export class TraceRecorder {
     return bytes
   }
 
+  /** Makes the fingerprint cover `summary` instead of the next payload. */
+  hashNextPayloadAs(summary: string): void {
+    this.payloads.hashNextAs(summary)
+  }
+
   /** Hashes the rows after `from`, which must all be in the current chunk. */
   #hashRows(from: number): void {
     hashTraceRows(this.#options.hash!, this.#chunk, from & rowMask, this.count - from)
@@ -198,6 +203,7 @@ export type RunRecorder = Pick<
   | 'lane'
   | 'row'
 > &
-  Pick<TraceRecorder, 'payload' | 'fingerprint' | 'batches'> & {
+  Pick<TraceRecorder, 'payload' | 'fingerprint' | 'batches'> &
+  Partial<Pick<TraceRecorder, 'hashNextPayloadAs'>> & {
     readonly payloads: Pick<TracePayloadStore, 'chunks' | 'end'>
   }

@@ -14,11 +14,9 @@ import { watchClientConnection } from './client-disconnect.ts'
 import { startCoroutine } from './coroutines.ts'
 import { hasIdleConnection } from './keep-alive.ts'
 import { finishRetransmission, startRetransmission } from './request-retransmission.ts'
+import { finishStartupWait, skipsStartupWait, watchStartupWait } from './requests-during-startup.ts'
 import { failCallAsLost, notifyCallFailure, type RpcContext } from './send-request.ts'
 import { failRpcCall, finishRpcCall, sendFailure } from './send-response.ts'
-
-/** A request that waits less than this for a start could as well have arrived after it. */
-const briefStartupUs = 250_000
 
 /**
  * Handles a request's arrival at its replica. If a pause has deferred the request, the event's
@@ -53,6 +51,11 @@ export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boole
         ? { code: 'refused', message: `${instance.name} is down: connection refused` }
         : { code: 'lost', message: `${instance.name} ${exit}: connection lost` },
     )
+    return false
+  }
+  if (!instance.ready && skipsStartupWait(sim, call, instance) && !findHandler(instance, call)) {
+    const message = `${instance.name} is not listening: connection refused`
+    notifyCallFailure(sim, call, { code: 'refused', message })
     return false
   }
   if (instance.isHttpServerClosed && isHttpRequest(call.payload)) {
@@ -93,8 +96,9 @@ export function receiveRequest(
   call.receivedAt = sim.now
   call.at = instance
   attachCallToInstance(instance, call)
-  if (!instance.ready) {
+  if (!instance.ready && !skipsStartupWait(sim, call, instance)) {
     instance.callsBeforeReady.push(call)
+    watchStartupWait(sim, call, instance)
     return false
   }
   return dispatch(sim, call, instance)
@@ -104,14 +108,7 @@ export function receiveRequest(
 export function dispatchCallQueuedDuringStartup(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as RpcCall
   const instance = event.owner as ServiceInstance
-  if (isHttpRequest(call.payload) && sim.now - call.receivedAt >= briefStartupUs) {
-    warnAboutLimit(
-      { sim, instance, line: findHandler(instance, call)?.line ?? 0 },
-      `An HTTP request waited until the top-level code of ${instance.service.name} had finished. ` +
-        'Node.js refuses a request that arrives before listen(), and serves it immediately ' +
-        'afterward. For the same behavior, move the startup code into an async function.',
-    )
-  }
+  finishStartupWait(sim, call, instance)
   return dispatch(sim, call, instance)
 }
 

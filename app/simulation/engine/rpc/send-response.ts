@@ -10,6 +10,7 @@ import {
   httpProtocol,
   isHttpRequest,
   isHttpResponse,
+  untracedHeaders,
 } from '../../../model/trace/http-message-payloads.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
@@ -56,6 +57,8 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
     return
   }
   if (call.handler!.method === httpHandlerMethod && isHttpResponse(result)) {
+    const untraced = (value as HttpResponseMessage)[untracedHeaders]
+    if (untraced !== undefined) result[untracedHeaders] = untraced
     if (result.status >= 500) {
       const error = { name: httpErrorName, message: formatHttpStatus(result.status) }
       sendServerError(sim, call, instance, error, result)

@@ -19,10 +19,18 @@ export interface HostFunctions {
    * bytes, or 0 for an unknown algorithm.
    */
   digest(name: string, bytes: Uint8Array, into: Uint8Array): number
+  /**
+   * Fills `into` with a key. `method` is a {@link KeyDerivation} as JSON. Returns null, or the code
+   * and the message of an error on two lines.
+   */
+  deriveKey(method: string, password: Uint8Array, salt: Uint8Array, into: Uint8Array): string | null
   readonly runLua: LuaScriptRunner
   /** Adds a task that never throws to the tick queue, which is drained after each event. */
   nextTick(task: () => void): void
 }
+export type KeyDerivation =
+  | { readonly iterations: number; readonly digest: string }
+  | { readonly scrypt: object }
 export interface HostTextDecoderOptions {
   readonly fatal?: boolean
   readonly ignoreBOM?: boolean

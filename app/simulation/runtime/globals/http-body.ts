@@ -1,9 +1,12 @@
 /** The body of a `Request` or a `Response`. A body is always held in memory as a whole. */
-import { reportRefusal } from '../report-refusal.ts'
+import { reportRefusal, warnAtRunningCode } from '../report-refusal.ts'
 import type { AbortSignal } from './abort.ts'
+import { Blob, getBlobBytes } from './blob.ts'
 import { DOMException } from './event-target.ts'
+import { FormData } from './form-data.ts'
 import type { Headers } from './headers.ts'
 import { encodeUtf8, installedGlobals } from './installed-globals.ts'
+import { encodeMultipart, parseMultipart } from './multipart.ts'
 import { toUint8Array } from './text-encoding.ts'
 import { URLSearchParams } from './url-search-params.ts'
 
@@ -16,7 +19,7 @@ const createUnsupportedError = (feature: string) =>
   reportRefusal(
     new TypeError(
       `${feature} is not available in the simulation. ` +
-        'Use a complete body: a string, JSON, bytes, or URLSearchParams.',
+        'Use a complete body: a string, JSON, bytes, a Blob, or a form.',
     ),
   )
 
@@ -28,11 +31,27 @@ function toText(content: BodyContent): string {
   return content.startsWith('\uFEFF') ? content.slice(1) : content
 }
 
+function parseForm(content: BodyContent, type: string): FormData {
+  if (/^multipart\/form-data/i.test(type)) return parseMultipart(toBytes(content), type)
+  if (!type.toLowerCase().startsWith(formContentType))
+    throw new TypeError(
+      `Content-Type was not one of "multipart/form-data" or "${formContentType}".`,
+    )
+  const form = new FormData()
+  for (const [name, value] of new URLSearchParams(toText(content))) form.append(name, value)
+  return form
+}
+
+export const streamingWarning =
+  'In the simulation, the other side receives nothing before end(), so a request or a response cannot be streamed. Use a WebSocket or polling.'
+
 /** The `fetch` that received a body, which can still fail until the body has been read. */
 export interface BodyTransfer {
   readonly signal: AbortSignal | null
   /** Set if the body cannot be received. It resolves with the error, or when `signal` aborts. */
   readonly failure: Promise<unknown> | null
+  /** Set if the server wrote the body over time, which a reader of its chunks would notice. */
+  readonly isStreamed?: true | undefined
 }
 
 /** Waits for the rest of a body, and rejects if it does not arrive. */
@@ -76,6 +95,7 @@ export class BodyStream {
     const state = this.#state
     if (state.isLocked) throw new TypeError('Invalid state: ReadableStream is locked')
     state.isLocked = true
+    if (state.transfer?.isStreamed) warnAtRunningCode(streamingWarning)
     return {
       read: async () => {
         const done = state.isUsed || state.content.length === 0
@@ -143,6 +163,12 @@ export function createBody(init: unknown, headers: Headers): BodyStream | null {
   if (init instanceof ArrayBuffer || ArrayBuffer.isView(init)) {
     return new BodyStream(toUint8Array(init).slice())
   }
+  if (init instanceof Blob || init instanceof FormData) {
+    const { type, bytes } =
+      init instanceof Blob ? { type: init.type, bytes: getBlobBytes(init) } : encodeMultipart(init)
+    if (type !== '' && !headers.has('content-type')) headers.set('content-type', type)
+    return new BodyStream(bytes)
+  }
   if (typeof init === 'object' && (Symbol.asyncIterator in init || 'getReader' in init)) {
     throw createUnsupportedError('A streaming body')
   }
@@ -209,16 +235,11 @@ export class HttpBodyOwner {
   arrayBuffer(): Promise<ArrayBufferLike> {
     return this.#read((content) => toBytes(content).buffer)
   }
-  /** Supports only URL-encoded forms. `URLSearchParams` has the same methods as `FormData`. */
-  formData(): Promise<URLSearchParams> {
-    const type = this.#headers.get('content-type') ?? ''
-    if (type.toLowerCase().startsWith(formContentType)) {
-      return this.#read((content) => new URLSearchParams(toText(content)))
-    }
-    const problem = `formData() supports only ${formContentType}, but the type is '${type}'.`
-    return Promise.reject(new TypeError(problem))
+  formData(): Promise<FormData> {
+    return this.#read((content) => parseForm(content, this.#headers.get('content-type') ?? ''))
   }
-  async blob(): Promise<never> {
-    throw createUnsupportedError('blob()')
+  blob(): Promise<Blob> {
+    const type = this.#headers.get('content-type')?.replace(/;\s+/g, ';')
+    return this.#read((content) => new Blob([content], { type }))
   }
 }

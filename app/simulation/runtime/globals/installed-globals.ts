@@ -13,6 +13,7 @@ interface InstalledGlobals {
     encoding?: string,
     options?: { fatal?: boolean; ignoreBOM?: boolean },
   ) => { decode(bytes: Uint8Array): string }
+  readonly Response: new (body: unknown) => { readonly body: unknown }
   atob(text: string): string
   btoa(text: string): string
 }

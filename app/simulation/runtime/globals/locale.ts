@@ -3,16 +3,15 @@
  * of the machine. Functions whose output would still differ between machines throw an error.
  */
 
-import { reportRefusal } from '../report-refusal.ts'
+import { type DefaultFields, formatDate, resolveDateOptions } from './intl/date-format.ts'
+import { type Locales as Languages, defaultLocale as language } from './intl/locale-rules.ts'
+import { createNativeFormat } from './intl/native-formats.ts'
 
-const language = 'en-US'
-
-type Languages = string | readonly string[] | undefined
 type Compare = (one: string, other: string) => number
 
 /** Replaces the machine's default locale. `Intl` itself is removed later by the allowlist. */
 export function installFixedLocale(): void {
-  const { Collator, NumberFormat } = Intl
+  const { Collator } = Intl
   const comparators = new Map<string, Compare>()
   const getComparator = (
     languages: Languages,
@@ -43,39 +42,23 @@ export function installFixedLocale(): void {
     },
   })
   const numbers = {
-    toLocaleString(this: number, languages: Languages = language, options?: object) {
-      if (!isEnglish(languages)) refuse()
-      return new NumberFormat(language, options).format(this)
+    toLocaleString(this: number, languages: Languages, options?: object) {
+      return createNativeFormat('NumberFormat', languages, options).format(this)
     },
   }
   replaceMethods(Number.prototype, numbers)
   replaceMethods(BigInt.prototype, numbers)
   replaceMethods(Date.prototype, {
-    toLocaleString: createDateMethod((date) => `${formatDate(date)}, ${formatTime(date)}`),
-    toLocaleDateString: createDateMethod(formatDate),
-    toLocaleTimeString: createDateMethod(formatTime),
+    toLocaleString: createDateMethod('all'),
+    toLocaleDateString: createDateMethod('date'),
+    toLocaleTimeString: createDateMethod('time'),
   })
 }
 
-const isEnglish = (languages: Languages): boolean => /^en(-US)?$/.test(String(languages))
-
-function formatDate(date: Date): string {
-  const year = date.getFullYear()
-  // The year 0 is 1 BC, and the default format omits the era.
-  return `${date.getMonth() + 1}/${date.getDate()}/${year > 0 ? year : 1 - year}`
-}
-
-function formatTime(date: Date): string {
-  const hours = date.getHours()
-  const rest = [date.getMinutes(), date.getSeconds()].map((part) => `${part}`.padStart(2, '0'))
-  return `${hours % 12 || 12}:${rest.join(':')} ${hours < 12 ? 'AM' : 'PM'}`
-}
-
-/** Only the default formats are supported, because the others depend on the version of ICU. */
-function createDateMethod(format: (date: Date) => string) {
-  return function (this: Date, languages: Languages = language, options?: object): string {
-    if (!isEnglish(languages) || options !== undefined) refuse()
-    return Number.isNaN(this.getTime()) ? 'Invalid Date' : format(this)
+function createDateMethod(defaults: DefaultFields) {
+  return function (this: Date, languages: Languages, options?: object): string {
+    if (Number.isNaN(this.getTime())) return 'Invalid Date'
+    return formatDate(this, resolveDateOptions(languages, options, defaults))
   }
 }
 
@@ -83,12 +66,4 @@ function replaceMethods(prototype: object, methods: object): void {
   for (const [name, value] of Object.entries(methods)) {
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true })
   }
-}
-
-function refuse(): never {
-  throw reportRefusal(
-    new TypeError(
-      'The output of toLocaleString differs between machines. Use toFixed, padStart, or toISOString instead.',
-    ),
-  )
 }

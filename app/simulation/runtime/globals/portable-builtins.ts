@@ -1,4 +1,4 @@
-/** Makes the built-ins that differ between versions of V8 behave as in Node.js 20. */
+/** Makes the built-ins that differ between versions of V8 behave in the same way on each. */
 import { portableMath } from '../../math/portable-math.ts'
 import { type Comparator, timsort } from './timsort.ts'
 
@@ -37,14 +37,22 @@ function sortArray(array: unknown[], compare: Comparator): unknown[] {
   return array
 }
 
-/** Newer versions add a line and a column to the message, which services often log or return. */
+function addLineAndColumn(message: string, text: string): string {
+  return message.replace(/(?<= at position )\d+$/, (position) => {
+    const lines = text.slice(0, Number(position)).split(/\r\n?|\n/)
+    return `${position} (line ${lines.length} column ${lines.at(-1)!.length + 1})`
+  })
+}
+
+/** Node.js 20 omits the line and the column from the message, which services often return. */
 const portableJson: Pick<JSON, 'parse'> = {
   parse(text, reviver) {
     try {
       return parse(text, reviver)
     } catch (error) {
-      if (error instanceof SyntaxError)
-        error.message = error.message.replace(/( at position \d+) \(line \d+ column \d+\)$/, '$1')
+      if (error instanceof SyntaxError) {
+        error.message = addLineAndColumn(error.message, String(text))
+      }
       throw error
     }
   },

@@ -1,6 +1,6 @@
 /** Implements the standard `Response` class. */
 import { areHeadersImmutable, Headers, makeHeadersImmutable } from './headers.ts'
-import { cloneBody, createBody, HttpBodyOwner } from './http-body.ts'
+import { BodyStream, cloneBody, createBody, HttpBodyOwner, wasBodyAccessed } from './http-body.ts'
 import { parseHttpUrl } from './request.ts'
 
 interface ResponseOptions {
@@ -22,7 +22,14 @@ export const nullBodyStatuses: ReadonlySet<number> = new Set([204, 205, 304])
 /** Marks a response as the result of `fetch`, which makes its headers read-only. */
 export let markResponseFetched: (response: Response, url: string, redirected: boolean) => void
 
+/** A body that is the stream of another message, or text that was given without any headers. */
+type BodySource = 'stream' | 'text' | null
+
+/** Returns null once the body has been accessed, because `@hono/node-server` then ignores it. */
+export let getBodySource: (response: Response) => BodySource
+
 export class Response extends HttpBodyOwner {
+  #bodySource: BodySource = null
   #status: number
   readonly #statusText: string
   #origin: ResponseOrigin = { type: 'default', url: '', redirected: false }
@@ -45,14 +52,18 @@ export class Response extends HttpBodyOwner {
       )
     }
     super(headers, body)
+    if (content instanceof BodyStream && !(options instanceof Response)) this.#bodySource = 'stream'
+    else if (typeof content === 'string' && headersInit === undefined) this.#bodySource = 'text'
     this.#status = status
     this.#statusText = String(statusText)
   }
   static {
     markResponseFetched = (response, url, redirected) => {
       response.#origin = { type: 'basic', url, redirected }
+      response.#bodySource = null
       makeHeadersImmutable(response.headers)
     }
+    getBodySource = (response) => (wasBodyAccessed(response) ? null : response.#bodySource)
   }
   static json(value: unknown, options?: ResponseOptions | null): Response {
     const text = JSON.stringify(value)
@@ -96,6 +107,7 @@ export class Response extends HttpBodyOwner {
   clone(): Response {
     const { headers } = this
     const copy = new Response(cloneBody(this.body), { statusText: this.#statusText, headers })
+    copy.#bodySource = null
     copy.#status = this.#status
     copy.#origin = this.#origin
     if (areHeadersImmutable(headers)) makeHeadersImmutable(copy.headers)

@@ -1,4 +1,5 @@
 /** Implements `TextEncoder` and `TextDecoder` with host functions, as well as `atob` and `btoa`. */
+import { DOMException } from './event-target.ts'
 import type { HostFunctions, HostTextDecoderOptions } from './host-functions.ts'
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
@@ -93,10 +94,11 @@ function btoa(text: unknown): string {
 function atob(text: unknown): string {
   const compact = String(text).replace(/[\t\n\f\r ]/g, '')
   const unpadded = compact.length % 4 === 0 ? compact.replace(/==?$/, '') : compact
-  if (/[^A-Za-z\d+/]/.test(unpadded) || unpadded.length % 4 === 1) {
-    throw new RangeError(
-      'atob requires valid Base64, but the string is truncated or has invalid characters.',
-    )
+  if (/[^A-Za-z\d+/]/.test(unpadded))
+    throw new DOMException('Invalid character', 'InvalidCharacterError')
+  if (unpadded.length % 4 === 1) {
+    const message = 'The string to be decoded is not correctly encoded.'
+    throw new DOMException(message, 'InvalidCharacterError')
   }
   let bytes = ''
   let bits = 0

@@ -7,7 +7,9 @@ import {
   setAbortTimeoutScheduler,
   type VirtualTimeoutScheduler,
 } from './abort.ts'
+import { Blob, File } from './blob.ts'
 import { CustomEvent, DOMException, Event, EventTarget } from './event-target.ts'
+import { FormData } from './form-data.ts'
 import { Headers } from './headers.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { assertCallbackArgument } from './node-errors.ts'
@@ -44,6 +46,9 @@ export function installWebGlobals(realm: object, dependencies: WebGlobalDependen
     AbortController,
     AbortSignal,
     DOMException,
+    Blob,
+    File,
+    FormData,
     Headers,
     Request,
     Response,

@@ -8,8 +8,8 @@ import { createEffectsModule } from './effects.ts'
 import { createGlobalObject } from './global-object.ts'
 import { createHttpModule, createHttpsModule } from './http/http-module.ts'
 import { createHonoNodeServerModule } from './http/http-server.ts'
+import { createIntl } from './intl.ts'
 import { createKafkaSocketModule } from './kafka/kafka-tracer.ts'
-import { createLibraryIntl } from './library-intl.ts'
 import {
   createClusterModule,
   createDiagnosticsChannelModule,
@@ -66,6 +66,6 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   'orrery:kafka-socket': createKafkaSocketModule,
   'orrery:client-hooks': createClientHooksModule,
   'orrery:global': createGlobalObject,
-  'orrery:intl': createLibraryIntl,
+  'orrery:intl': createIntl,
   'orrery:warnings': () => ({ warn: warnAtRunningCode, refuse: refuseFeature }),
 }

@@ -6,6 +6,8 @@ import {
   createNodeArgumentTypeError,
 } from '../globals/node-errors.ts'
 import { toUint8Array } from '../globals/text-encoding.ts'
+import { warnAboutMissingMembers } from '../report-refusal.ts'
+import { createKeyDerivations } from './key-derivation.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 import { createUnsupportedError, createUnsupportedExports } from './unsupported-api-errors.ts'
 
@@ -40,9 +42,8 @@ const randomIntRange = 2 ** 48
 
 const unsupportedNames = `createCipheriv createDecipheriv createDiffieHellman createECDH
   createPrivateKey createPublicKey createSecretKey createSign createVerify generateKey
-  generateKeyPair generateKeyPairSync generateKeySync hkdf hkdfSync pbkdf2 pbkdf2Sync
-  privateDecrypt privateEncrypt publicDecrypt publicEncrypt randomFill scrypt scryptSync sign
-  verify`.split(/\s+/)
+  generateKeyPair generateKeyPairSync generateKeySync getCiphers getHashes hkdf hkdfSync
+  privateDecrypt privateEncrypt publicDecrypt publicEncrypt randomFill sign verify`.split(/\s+/)
 
 function findHashAlgorithm(name: unknown): HashAlgorithm {
   if (typeof name !== 'string') {
@@ -98,7 +99,8 @@ function areBytesEqual(first: unknown, second: unknown): boolean {
   throw Object.assign(error, { code: 'ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH' })
 }
 
-export function createCryptoModule({ sim, instance, loadModule }: BuiltinModuleContext): object {
+export function createCryptoModule(context: BuiltinModuleContext): object {
+  const { sim, instance, loadModule } = context
   const webcrypto = (globalThis as unknown as { crypto: WebCrypto }).crypto
   const getBufferClass = (): BufferClass => loadModule('buffer').Buffer as BufferClass
   const copyBytes = (argument: string, value: unknown, encoding?: string): Uint8Array => {
@@ -137,6 +139,13 @@ export function createCryptoModule({ sim, instance, loadModule }: BuiltinModuleC
     }
   }
 
+  warnAboutMissingMembers(
+    Hash.prototype,
+    'a hash',
+    'end pipe read write',
+    'Call update() for each chunk.',
+  )
+
   /** Returns the value, or passes it to the callback on the next tick if there is one. */
   const deliver = (value: unknown, callback: unknown): unknown => {
     if (callback === undefined) return value
@@ -171,12 +180,21 @@ export function createCryptoModule({ sim, instance, loadModule }: BuiltinModuleC
     }
   }
 
-  const advice = 'Only hashes, HMAC, and random values are supported'
+  const advice = 'Only hashes, HMAC, PBKDF2, scrypt, and random values are supported'
   return {
     ...createUnsupportedExports('crypto', unsupportedNames, advice),
+    ...createKeyDerivations(context, {
+      copyBytes,
+      allocate: (size) => getBufferClass().alloc(size),
+      findHashName: (name) => findHashAlgorithm(name).hostName,
+    }),
     createHash(name: unknown): Hash {
       const algorithm = findHashAlgorithm(name)
       return new Hash((parts) => computeHash(algorithm, parts))
+    },
+    hash(name: unknown, data: unknown, encoding = 'hex'): NodeBuffer | string {
+      const algorithm = findHashAlgorithm(name)
+      return new Hash((parts) => computeHash(algorithm, parts)).update(data).digest(encoding)
     },
     createHmac(name: unknown, key: unknown): Hash {
       const algorithm = findHashAlgorithm(name)

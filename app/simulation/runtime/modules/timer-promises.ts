@@ -1,7 +1,6 @@
 /** Implements `node:timers/promises` on the timers of the instance. */
 import { createNodeArgumentTypeError } from '../globals/node-errors.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
-import { createUnsupportedExports } from './unsupported-api-errors.ts'
 
 interface Signal {
   readonly aborted: boolean
@@ -49,9 +48,34 @@ export function createTimerPromisesModule({ getBinding }: BuiltinModuleContext):
     wait('setTimeout', [ms], value, options)
   const setImmediate = (value?: unknown, options?: TimerOptions): Promise<unknown> =>
     wait('setImmediate', [], value, options)
-  const advice = "Call `setTimeout` in a loop, or use `every` from 'orrery'"
+  /** As in Node.js, the ticks that pass while the body of the loop runs are not lost. */
+  async function* setInterval(ms?: number, value?: unknown, { signal, ref }: TimerOptions = {}) {
+    let dueCount = 0
+    let wake = (): void => {}
+    const notify = (): void => wake()
+    if (signal?.aborted) throw createAbortError(signal)
+    const timer = (getBinding('setInterval') as StartTimer)(() => {
+      dueCount++
+      notify()
+    }, ms)
+    if (ref === false) timer.unref()
+    signal?.addEventListener('abort', notify)
+    try {
+      while (!signal?.aborted) {
+        if (dueCount === 0)
+          await new Promise<void>((resolve) => {
+            wake = resolve
+          })
+        for (; dueCount > 0; dueCount--) yield value
+      }
+      throw createAbortError(signal)
+    } finally {
+      timer.close()
+      signal?.removeEventListener('abort', notify)
+    }
+  }
   return {
-    ...createUnsupportedExports('timers/promises', ['setInterval'], advice),
+    setInterval,
     setTimeout,
     setImmediate,
     scheduler: {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { createServiceConsole } from './console.ts'
 
-/** Returns the lines that a program logs. The clock advances by 5 ms on each read. */
+/** Returns the summaries that the fingerprint covers. The clock advances by 5 ms on each read. */
 function captureLog(program: (console: Console) => void): string[] {
   const lines: string[] = []
   let nowMs = 0
-  const log = (_line: number, ...parts: unknown[]) => void lines.push(parts.join('|'))
+  const log = (_line: number, summary: string) => void lines.push(summary)
   program(createServiceConsole(log, () => (nowMs += 5)) as unknown as Console)
   return lines
 }

@@ -1,30 +1,46 @@
-/** Implements `console` for an instance. All output goes to the run's log. */
+/**
+ * Implements `console` for an instance. The log shows each entry as Node.js prints it. The
+ * fingerprint covers a summary in the notation of `log` instead, because the printed text contains
+ * stack traces, and source lines must not affect a fingerprint.
+ */
 import { consoleMethods } from '../../../model/protocol/compiled-module.ts'
 import { formatLogArgs, formatNestedLogValue } from './format-log-value.ts'
+import { drawTable } from './inspect/draw-table.ts'
+import { formatMessage, type Notation } from './inspect/format-message.ts'
+import { type InspectOptions, inspectValue } from './inspect/inspect-value.ts'
 import { omitSourceLineArgument } from './source-line-tracking.ts'
 
 type Write = (line: number, ...parts: unknown[]) => void
 type Methods = Record<(typeof consoleMethods)[number], Write>
 
-/** Creates a console that writes through `$log`. `nowMs` returns the virtual time. */
+const summaryNotation: Notation = { join: formatLogArgs, format: formatNestedLogValue }
+const summarize = (parts: readonly unknown[]): string => formatMessage(parts, summaryNotation)
+
+const formatElapsed = (ms: number): string =>
+  ms < 1000 ? `${Number(ms.toFixed(3))}ms` : `${(ms / 1000).toFixed(3)}s`
+
+/** Creates a console that writes through `record`. `nowMs` returns the virtual time. */
 export function createServiceConsole(
-  $log: Write,
+  record: (line: number, summary: string, printed: string) => void,
   nowMs: () => number,
   onError?: (error: unknown) => void,
 ): Readonly<Record<string, unknown>> {
   const counts = new Map<string, number>()
   const started = new Map<string, number>()
   let indent = ''
-  const write = (line: number, text: string) => $log(line, indent + text)
-  const print: Write = (line, ...parts) => write(line, formatMessage(parts))
+  const write = (line: number, summary: string, printed = summary) =>
+    record(line, indent + summary, indent ? printed.replace(/^/gm, indent) : printed)
+  const print: Write = (line, ...parts) => write(line, summarize(parts), formatMessage(parts))
   const open: Write = (line, ...label) => {
     if (label.length > 0) print(line, ...label)
     indent += '  '
   }
   const passed: Write = (line, label = 'default', ...parts) => {
     const sinceMs = started.get(String(label))
-    const elapsed = sinceMs === undefined ? 'no such timer' : `${nowMs() - sinceMs} ms`
-    write(line, formatLogArgs([`${label}:`, elapsed, ...parts]))
+    if (sinceMs === undefined) return print(line, `${label}:`, 'no such timer', ...parts)
+    const ms = nowMs() - sinceMs
+    const printed = formatMessage(['%s: %s', label, formatElapsed(ms), ...parts])
+    write(line, formatLogArgs([`${label}:`, `${ms} ms`, ...parts]), printed)
   }
   const methods: Methods = {
     log: print,
@@ -36,14 +52,18 @@ export function createServiceConsole(
     },
     debug: print,
     trace: (line, ...parts) => print(line, 'Trace:', ...parts),
-    dir: (line, value) => write(line, formatLogArgs([value])),
+    dir: (line, value, options) =>
+      write(line, formatLogArgs([value]), inspectValue(value, (options ?? {}) as InspectOptions)),
     dirxml: print,
     table(line, data, columns) {
-      for (const row of formatTable(data, columns)) write(line, row)
+      if (data === null || typeof data !== 'object') return print(line, data)
+      const printed = drawTable(data, columns, maxRows)
+      for (const [i, row] of summarizeTable(data, columns).entries()) write(line, row, printed[i])
     },
     assert(line, holds, ...parts) {
       if (holds) return
-      write(line, `Assertion failed${parts.length > 0 ? `: ${formatMessage(parts)}` : ''}`)
+      const head = parts.length > 0 ? 'Assertion failed: ' : 'Assertion failed'
+      write(line, head + summarize(parts), head + formatMessage(parts))
     },
     count(line, label = 'default') {
       const count = (counts.get(String(label)) ?? 0) + 1
@@ -73,51 +93,10 @@ export function createServiceConsole(
   return Object.freeze(all)
 }
 
-const isConvertible = (value: unknown): boolean =>
-  typeof value !== 'symbol' && 'toString' in Object(value)
-
-/** As in Node.js, `%s` calls `toString` unless the language defines it. A Buffer has its own. */
-function hasCustomToString(value: unknown): boolean {
-  if (typeof value !== 'object' || typeof value?.toString !== 'function') return false
-  return [Object, Array, Date, Error].every(
-    ({ prototype }) => prototype.toString !== value.toString,
-  )
-}
-
-function formatJson(value: unknown): string {
-  try {
-    return String(JSON.stringify(value))
-  } catch {
-    return formatNestedLogValue(value)
-  }
-}
-
-/** Substitutes values for specifiers such as `%s` and `%d`, and appends the remaining values. */
-export function formatMessage(parts: readonly unknown[]): string {
-  const [text, ...values] = parts
-  if (typeof text !== 'string' || values.length === 0 || !text.includes('%'))
-    return formatLogArgs(parts)
-  const filled = text.replace(/%([sdifjoOc%])/g, (specifier, kind: string) => {
-    if (kind === '%') return '%'
-    if (values.length === 0) return specifier
-    const value = values.shift()
-    if (kind === 'c') return ''
-    if (kind === 's') return formatLogArgs([hasCustomToString(value) ? String(value) : value])
-    if (typeof value === 'bigint' && (kind === 'd' || kind === 'i')) return `${value}n`
-    if (kind === 'j') return formatJson(value)
-    if (kind === 'd') return String(isConvertible(value) ? Number(value) : Number.NaN)
-    if (kind === 'i') return String(Number.parseInt(String(value), 10))
-    if (kind === 'f') return String(Number.parseFloat(String(value)))
-    return formatNestedLogValue(value)
-  })
-  return formatLogArgs([filled, ...values])
-}
-
 const maxRows = 200
 
-/** Formats an object as aligned table rows. A primitive is formatted as a single line. */
-function formatTable(data: unknown, columns: unknown): string[] {
-  if (data === null || typeof data !== 'object') return [formatLogArgs([data])]
+/** Returns one line for the header and one for each row. */
+function summarizeTable(data: object, columns: unknown): string[] {
   const entries: [unknown, unknown][] = data instanceof Map ? [...data] : Object.entries(data)
   const rows = data instanceof Set ? [...data].map((value, i) => [i, value] as const) : entries
   const names = new Set<string>(Array.isArray(columns) ? columns.map(String) : [])

@@ -156,7 +156,9 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       const { signal } = attempt
       const isShort = Number(message.headers['content-length']) > countBytes(content ?? '')
       const failure = isShort ? waitForMissingBytes(line, headers, attempt) : null
-      body = new BodyStream(content ?? '', signal || failure ? { signal, failure } : null)
+      const { isStreamed } = message
+      const transfer = signal || failure || isStreamed ? { signal, failure, isStreamed } : null
+      body = new BodyStream(content ?? '', transfer)
       if (/gzip|deflate|br/i.test(headers.get('content-encoding') ?? '')) {
         warn(line, 'encoding', () => compressionWarning)
       }
@@ -187,7 +189,10 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       protocol: httpProtocol,
       method,
       path: url.pathname + url.search,
-      headers: { ...omitForwardedDefaults(encodeHeaders(headers)), host: url.host },
+      headers: {
+        ...omitForwardedDefaults(encodeHeaders(headers, host.service.usesNodeHttp)),
+        host: url.host,
+      },
       ...encodeBody(content),
     }
     if (content !== null && (attempt.isStreamed || headers.has('content-length'))) {

@@ -17,6 +17,8 @@ export interface ResponseParts {
   readonly statusText?: string
   readonly headers: Headers
   readonly content: BodyContent | null
+  /** Whether the body was written over time. */
+  readonly isStreamed?: boolean
 }
 
 /** A handler of `node:http`. It receives messages that a `Request` cannot represent. */
@@ -32,6 +34,7 @@ export class MessageHandler {
 export interface PortListener {
   readonly port: number
   readonly app: object
+  readonly server: { readonly keepAliveTimeout: number }
   /** The number of requests that have no response yet. */
   activeCount: number
 }

@@ -1,6 +1,6 @@
 /** Converts between the plain data of HTTP messages and the `Headers` and bodies of services. */
 import type { HttpHeaderRecord, HttpMessage } from '../../../model/trace/http-message-payloads.ts'
-import { Headers } from '../globals/headers.ts'
+import { Headers, listHeaderNames } from '../globals/headers.ts'
 import type { BodyContent } from '../globals/http-body.ts'
 import {
   decodeBase64,
@@ -9,14 +9,26 @@ import {
   installedGlobals,
 } from '../globals/installed-globals.ts'
 
-/** Omits `content-length`, because the receiver computes it from the body. */
-export function encodeHeaders(headers: Headers): HttpHeaderRecord {
+/**
+ * Omits `content-length`, because the receiver computes it from the body. The names are sorted
+ * unless `keepsOrder` is set. Only `node:http` reveals their order.
+ */
+export function encodeHeaders(headers: Headers, keepsOrder = false): HttpHeaderRecord {
   const record: HttpHeaderRecord = {}
-  for (const [name, value] of headers) {
+  const names = listHeaderNames(headers)
+  for (const name of keepsOrder ? names : names.sort()) {
     if (name !== 'content-length')
-      record[name] = name === 'set-cookie' ? headers.getSetCookie() : value
+      record[name] = name === 'set-cookie' ? headers.getSetCookie() : headers.get(name)!
   }
   return record
+}
+
+/** Keeps the order of all headers, including `content-length`. */
+export function encodeHeadersVerbatim(headers: Headers): HttpHeaderRecord {
+  const positions = Object.fromEntries(
+    listHeaderNames(headers).map((name) => [name, headers.get(name)!]),
+  )
+  return { ...positions, ...encodeHeaders(headers) }
 }
 
 /** Stores a body as text whenever possible, so that the trace and checks can read it. */

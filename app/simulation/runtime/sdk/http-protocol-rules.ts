@@ -93,7 +93,8 @@ const conditionalHeader = /^if-(match|none-match|modified-since|unmodified-since
 
 function getFetchDefaults(headers: HttpHeaderRecord): HttpHeaderRecord {
   if (!Object.keys(headers).some((name) => conditionalHeader.test(name))) return fetchHeaders
-  return { ...fetchHeaders, pragma: 'no-cache', 'cache-control': 'no-cache' }
+  const { 'accept-encoding': encoding, ...first } = fetchHeaders
+  return { ...first, pragma: 'no-cache', 'cache-control': 'no-cache', 'accept-encoding': encoding! }
 }
 
 /**
@@ -107,21 +108,32 @@ export function omitForwardedDefaults(headers: HttpHeaderRecord): HttpHeaderReco
   return Object.fromEntries(entries)
 }
 
-/** Adds the headers that a real client sends but that the trace omits. */
+/** Only `http.request` records a port, and a load has no Host header by default. */
+const isFromFetch = ({ port, headers }: HttpRequestMessage): boolean =>
+  port === undefined && 'host' in headers
+
+/** `fetch` does not reuse the connection of a HEAD request. */
+export const asksToClose = (message: HttpRequestMessage): boolean =>
+  message.headers.connection === 'close' || (message.method === 'HEAD' && isFromFetch(message))
+
+/** Adds the headers that a real client sends but that the trace omits, in the client's order. */
 export function addImplicitHeaders(
   message: HttpRequestMessage,
   service: string,
 ): HttpRequestMessage {
-  const { method, port, headers, body, bodyBase64 } = message
-  // Only `http.request` records a port, and a load has no Host header by default.
-  const isFetch = port === undefined && 'host' in headers
-  const isEmpty = (body ?? bodyBase64 ?? headers['transfer-encoding']) === undefined
-  const implicit = {
-    host: service.toLowerCase(),
-    ...(isFetch && getFetchDefaults(headers)),
-    ...(isEmpty && expectsBody(method) && { 'content-length': '0' }),
+  const { method, headers, body, bodyBase64 } = message
+  const isFetch = isFromFetch(message)
+  const all: HttpHeaderRecord = isFetch
+    ? { host: '', connection: asksToClose(message) ? 'close' : 'keep-alive', ...headers }
+    : { ...headers }
+  all.host ??= service.toLowerCase()
+  if (isFetch) {
+    const defaults = getFetchDefaults(headers)
+    for (const name in defaults) all[name] ??= defaults[name]!
   }
-  return { ...message, headers: { ...implicit, ...headers } }
+  const isEmpty = (body ?? bodyBase64 ?? headers['transfer-encoding']) === undefined
+  if (isEmpty && expectsBody(method)) all['content-length'] ??= '0'
+  return { ...message, headers: all }
 }
 
 /** The result is negative if the body is too long, and NaN if its declared length is invalid. */

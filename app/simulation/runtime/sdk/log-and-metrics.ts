@@ -113,7 +113,11 @@ export const createConsoleBindings = (
   instance: ServiceInstance,
 ): SdkGroupBindings<'console'> => ({
   console: createServiceConsole(
-    createLogger(sim, instance),
+    (line, summary, printed) => {
+      if (!instance.alive) return
+      sim.record(EventKind.log, instance.lane, 0, 0, line, sim.span, sim.request, 0)
+      sim.payloadWithSummary(formatLogArgs([printed]), formatLogArgs([summary]))
+    },
     () => sim.now / 1000,
     (error) => sim.observeError?.(error),
   ),

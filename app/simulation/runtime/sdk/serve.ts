@@ -7,6 +7,7 @@ import {
   httpHandlerMethod,
   httpProtocol,
   isHttpRequest,
+  untracedHeaders,
 } from '../../../model/trace/http-message-payloads.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
@@ -21,15 +22,20 @@ import {
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
-import { omitForwardedResponseDefaults } from './default-response-headers.ts'
+import {
+  announceKeepAlive,
+  findHeadersOfBodySource,
+  omitForwardedResponseDefaults,
+} from './default-response-headers.ts'
 import {
   type Caller,
   MessageHandler,
+  type PortListener,
   portListeners,
   type ResponseParts,
   selectListener,
 } from './http-listeners.ts'
-import { countBytes, encodeBody, encodeHeaders } from './http-messages.ts'
+import { countBytes, encodeBody, encodeHeaders, encodeHeadersVerbatim } from './http-messages.ts'
 import { countMissingBytes, findRejectionStatus } from './http-protocol-rules.ts'
 import { addIncomingMessage, IncomingConnection } from './incoming-request.ts'
 import { serveOptionRules } from './option-schemas.ts'
@@ -74,11 +80,14 @@ function encodeResponse(site: SdkCallSite, method: string, response: unknown): H
     const actual = response instanceof Response ? 'Response.error()' : describeValue(response)
     throw createArgumentError(site, `the handler must return a Response, but returned ${actual}.`)
   }
+  const { sendsHonoHeaders } = site.instance.service
+  // This must precede the access to the body.
+  const untraced = sendsHonoHeaders ? findHeadersOfBodySource(response) : null
   const content = method === 'HEAD' ? null : readResponseBody(site, response)
   const { status, headers } = response
   const message = encodeParts(site, method, { status, headers, content })
-  if (site.instance.service.sendsHonoHeaders)
-    omitForwardedResponseDefaults(message.headers, site.sim.now)
+  if (sendsHonoHeaders) omitForwardedResponseDefaults(message, site.sim.now)
+  if (untraced !== null) message[untracedHeaders] = untraced
   return message
 }
 
@@ -88,7 +97,9 @@ function encodeParts(
   response: ResponseParts,
 ): HttpResponseMessage {
   const { status, statusText = getReasonPhrase(status) } = response
-  const headers = encodeHeaders(response.headers)
+  // Only `node:http` sets a reason phrase.
+  const encode = 'statusText' in response ? encodeHeadersVerbatim : encodeHeaders
+  const headers = encode(response.headers)
   const length = response.headers.get('content-length')
   let { content } = response
   if (length !== null && !nullBodyStatuses.has(status)) {
@@ -106,11 +117,9 @@ function encodeParts(
       )
     }
   }
-  // `node:http`, which always sets a reason phrase, sends the header even without a body.
-  if (length !== null && content === null && 'statusText' in response)
-    headers['content-length'] = length
   const phrase = statusText !== getReasonPhrase(status) && { statusText }
-  return { protocol: httpProtocol, status, ...phrase, headers, ...encodeBody(content) }
+  const timing = response.isStreamed && { isStreamed: true as const }
+  return { protocol: httpProtocol, status, ...phrase, ...timing, headers, ...encodeBody(content) }
 }
 
 /**
@@ -132,7 +141,12 @@ export function createServe(
     const site = { sim, instance, name: 'serve', line }
     checkArgument(site, 'app', appRule, app)
     const concurrency = checkOptions(site, serveOptionRules, options)?.concurrency
-    const respond = (target: App, message: HttpRequestMessage, caller: Caller): unknown => {
+    const respond = (
+      listener: PortListener | undefined,
+      message: HttpRequestMessage,
+      caller: Caller,
+    ): unknown => {
+      const target = (listener?.app as App | undefined) ?? app
       if (target instanceof MessageHandler)
         return target
           .handle(message, caller)
@@ -143,7 +157,8 @@ export function createServe(
       addIncomingMessage(caller, request, message.path)
       const result =
         typeof target === 'function' ? target(request, caller) : target.fetch(request, caller)
-      const encode = (response: unknown) => encodeResponse(site, message.method, response)
+      const encode = (response: unknown) =>
+        announceKeepAlive(encodeResponse(site, message.method, response), message, listener?.server)
       return result instanceof Response ? encode(result) : Promise.resolve(result).then(encode)
     }
     const run = (message: unknown, caller: unknown) => {
@@ -153,7 +168,7 @@ export function createServe(
       const status = findRejectionStatus(message)
       if (status !== null) return { protocol: httpProtocol, status, headers: {} }
       const listener = selectListener(site, message, caller as Caller)
-      const response = respond((listener?.app as App | undefined) ?? app, message, caller as Caller)
+      const response = respond(listener, message, caller as Caller)
       if (listener !== undefined && response instanceof Promise) {
         listener.activeCount++
         const finish = (): number => listener.activeCount--

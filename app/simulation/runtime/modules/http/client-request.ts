@@ -1,12 +1,16 @@
 /** Implements `http.ClientRequest`, on which the Node.js adapter of axios runs. */
+
 import {
   getReasonPhrase,
   type HttpResponseMessage,
 } from '../../../../model/trace/http-message-payloads.ts'
 import { asyncContext } from '../../../engine/async-context.ts'
+import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import { AbortController } from '../../globals/abort.ts'
 import { DOMException } from '../../globals/event-target.ts'
+import { streamingWarning } from '../../globals/http-body.ts'
 import { encodeBase64, encodeUtf8 } from '../../globals/installed-globals.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { nullBodyStatuses } from '../../globals/response.ts'
 import { warnAboutMissingMembers } from '../../report-refusal.ts'
 import { addDefaultResponseHeaders } from '../../sdk/default-response-headers.ts'
@@ -16,7 +20,7 @@ import { bindContext } from '../bind-context.ts'
 import { startClientTimer } from '../client-timer.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import type { HttpAgent } from './agent.ts'
-import { createError, createResetError, runListeners } from './http-errors.ts'
+import { createResetError, runListeners } from './http-errors.ts'
 import type { defineSocket } from './http-socket.ts'
 import type { IncomingMessageClass } from './incoming-message.ts'
 import type { OutgoingContent, OutgoingMessageClass } from './outgoing-message.ts'
@@ -125,6 +129,10 @@ export function defineClientRequest(
       this.headersSent = true
     }
 
+    _beginStreaming(warn: () => void): void {
+      warn()
+    }
+
     _transmit(content: OutgoingContent): void {
       this.#unsent = content
       if (this.socket !== null) this.#send()
@@ -134,7 +142,7 @@ export function defineClientRequest(
       const { signal } = this.#options
       if (!signal) return
       const abort = (): void => {
-        const error = createError(Error, 'ABORT_ERR', 'The operation was aborted')
+        const error = createCodedError(Error, 'ABORT_ERR', 'The operation was aborted')
         this.destroy(Object.assign(error, { name: 'AbortError', cause: signal.reason }))
       }
       if (signal.aborted) abort()
@@ -210,6 +218,8 @@ export function defineClientRequest(
         nextTick(() => this._markClosed())
       })
       if (!this.emit('response', response)) response.resume()
+      else if (message.isStreamed && !response._isReadWhole)
+        warnAboutLimit({ sim, instance: context.instance, line: this.#line }, streamingWarning)
     }
   }
   const advice = 'A request and its response are one message each.'

@@ -1,26 +1,24 @@
 /** The errors of `node:http`, with the classes, codes, and messages that Node.js gives them. */
+import { createCodedError } from '../../globals/node-errors.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 
-export const createError = (Kind: ErrorConstructor, code: string, message: string): Error =>
-  Object.assign(new Kind(message), { code })
-
 export const createResetError = (message: string): Error =>
-  createError(Error, 'ECONNRESET', message)
+  createCodedError(Error, 'ECONNRESET', message)
 
 export function validateHeaderName(name: unknown, label = 'Header name'): void {
   if (typeof name === 'string' && /^[\^`\w!#$%&'*+.|~-]+$/.test(name)) return
   const message = `${label} must be a valid HTTP token ["${name}"]`
-  throw createError(TypeError, 'ERR_INVALID_HTTP_TOKEN', message)
+  throw createCodedError(TypeError, 'ERR_INVALID_HTTP_TOKEN', message)
 }
 
 export function validateHeaderValue(name: string, value: unknown): void {
   if (value === undefined) {
     const message = `Invalid value "undefined" for header "${name}"`
-    throw createError(TypeError, 'ERR_HTTP_INVALID_HEADER_VALUE', message)
+    throw createCodedError(TypeError, 'ERR_HTTP_INVALID_HEADER_VALUE', message)
   }
   if (/[^\t\x20-\x7e\x80-\xff]/.test(String(value))) {
     const message = `Invalid character in header content ["${name}"]`
-    throw createError(TypeError, 'ERR_INVALID_CHAR', message)
+    throw createCodedError(TypeError, 'ERR_INVALID_CHAR', message)
   }
 }
 

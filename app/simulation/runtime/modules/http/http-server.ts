@@ -1,6 +1,7 @@
 /** The server of `@hono/node-server` and `node:http`, on the SDK's `serve`. */
 import { setHandleOpen } from '../../../engine/instances/open-handles.ts'
 import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import { defaultKeepAliveMs } from '../../sdk/default-response-headers.ts'
 import { type PortListener, portListeners } from '../../sdk/http-listeners.ts'
 import { ListenerTable } from '../listener-table.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
@@ -30,11 +31,15 @@ function warnAboutMissingEvent(event: string): void {
   )
 }
 
-const ignoredSettings = {
-  timeout: 0,
-  keepAliveTimeout: 5_000,
+/** The last two limit the time in which a request arrives, and a simulated one arrives at once. */
+export const acceptedSettings = {
+  keepAliveTimeout: defaultKeepAliveMs,
   headersTimeout: 60_000,
   requestTimeout: 300_000,
+}
+
+const ignoredSettings = {
+  timeout: 0,
   maxConnections: undefined,
   maxHeadersCount: null,
   maxRequestsPerSocket: 0,
@@ -84,6 +89,7 @@ export function createHttpServer(
     })
   }
   const server = {
+    ...acceptedSettings,
     address: () => (state.isListening ? address : null),
     get listening(): boolean {
       return state.isListening
@@ -154,7 +160,7 @@ export function createHttpServer(
     if (open.length === 0 || others.length < open.length)
       (getBinding('serve') as (app: unknown) => void)(app)
     else instance.meter?.references.roots.set(`port ${port}`, app)
-    portListener = { port, app, activeCount: 0 }
+    portListener = { port, app, server, activeCount: 0 }
     portListeners.set(instance, [...others, portListener])
     loadModule('process')
     instance.processListeners!.endOnUnhandledSigterm()

@@ -31,6 +31,8 @@ export function defineIncomingMessage({ loadModule }: BuiltinModuleContext) {
     readonly client: HttpSocket
     /** False if the sender has declared a longer body than it has sent. */
     readonly complete: boolean
+    /** Set by axios if its caller does not see the chunks of the body. */
+    _isReadWhole = false
     aborted = false
     method: string | null = null
     url = ''

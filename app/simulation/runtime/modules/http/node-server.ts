@@ -1,13 +1,15 @@
 /** Implements `http.createServer`, on which Express runs. */
+
 import type { HttpRequestMessage } from '../../../../model/trace/http-message-payloads.ts'
 import { Headers } from '../../globals/headers.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { warnAtRunningCode } from '../../report-refusal.ts'
 import { type Caller, MessageHandler, type ResponseParts } from '../../sdk/http-listeners.ts'
 import { addImplicitHeaders } from '../../sdk/http-protocol-rules.ts'
 import { disconnectListeners } from '../../sdk/serve.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
-import { createError, createResetError, runListeners } from './http-errors.ts'
-import { createHttpServer } from './http-server.ts'
+import { createResetError, runListeners } from './http-errors.ts'
+import { acceptedSettings, createHttpServer } from './http-server.ts'
 import type { defineSocket } from './http-socket.ts'
 import type { IncomingMessageClass } from './incoming-message.ts'
 import type { ServerResponseClass } from './server-response.ts'
@@ -66,6 +68,7 @@ export function createNodeServer(
     const response = new ServerResponse(request, (parts) => {
       if (closedBy !== 'server') respond(parts)
     })
+    response._keepAliveTimeout = server.keepAliveTimeout
     // As in Node.js, a body that the handler has not read is discarded after the response.
     response.once('finish', () => request.readableFlowing ?? request.resume())
     Object.assign(socket, { server, _httpMessage: response }).setTimeout(server.timeout)
@@ -96,7 +99,7 @@ export function createNodeServer(
     listen(...rest: unknown[]): object {
       if (base.listening) {
         const message = 'Listen method has been called more than once without closing.'
-        throw createError(Error, 'ERR_SERVER_ALREADY_LISTEN', message)
+        throw createCodedError(Error, 'ERR_SERVER_ALREADY_LISTEN', message)
       }
       const address = parseAddress(rest)
       const handler = new MessageHandler(
@@ -110,8 +113,10 @@ export function createNodeServer(
     },
   })
   if (typeof args[0] === 'object')
-    for (const name of Object.keys(args[0] ?? {}))
-      warnAtRunningCode(`The simulated server ignores its ${name}.`)
+    for (const [name, value] of Object.entries(args[0] ?? {})) {
+      if (Object.hasOwn(acceptedSettings, name)) Reflect.set(server, name, value)
+      else warnAtRunningCode(`The simulated server ignores its ${name}.`)
+    }
   addCallback('request', args.at(-1))
   return server
 }

@@ -1,12 +1,14 @@
 /**
  * Implements `http.OutgoingMessage`. It collects headers and a body, which leave as one message.
  */
+import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import { Headers } from '../../globals/headers.ts'
-import { createNodeArgumentTypeError } from '../../globals/node-errors.ts'
-import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import { streamingWarning } from '../../globals/http-body.ts'
+import { createCodedError, createNodeArgumentTypeError } from '../../globals/node-errors.ts'
+import { findRunningLine, warnAboutMissingMembers } from '../../report-refusal.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import { scheduleUntraced } from '../sockets/client-hooks.ts'
-import { createError, validateHeaderName, validateHeaderValue } from './http-errors.ts'
+import { validateHeaderName, validateHeaderValue } from './http-errors.ts'
 import type { HttpSocket } from './http-socket.ts'
 import type { BufferClass, Emitter, Listener } from './stream-types.ts'
 
@@ -20,15 +22,12 @@ export interface OutgoingContent {
   readonly isChunked: boolean
 }
 
-const streamingWarning =
-  'In the simulation, the other side receives nothing before end(), so a request or a response cannot be streamed. Use a WebSocket or polling.'
-
 const missingMembers =
   'addTrailers chunkedEncoding maxRequestsOnConnectionReached outputData outputSize ' +
   'shouldKeepAlive strictContentLength useChunkedEncodingByDefault'
 
 export function defineOutgoingMessage(context: BuiltinModuleContext) {
-  const { loadModule } = context
+  const { sim, instance, loadModule } = context
   const Stream = loadModule('stream').Stream as new () => Emitter
   const Buffer = loadModule('buffer').Buffer as BufferClass
   const nextTick = loadModule('process').nextTick as (task: () => void) => void
@@ -55,6 +54,8 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
 
     /** Completes the headers, because the body begins. */
     abstract _implicitHeader(): void
+    /** Called if the message does not end in the turn in which its body began. */
+    abstract _beginStreaming(warn: () => void): void
     abstract _transmit(content: OutgoingContent): void
 
     get connection(): HttpSocket | null {
@@ -109,7 +110,10 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       this.#warnUnlessEndedAtOnce()
     }
     pipe(): void {
-      this.emit('error', createError(Error, 'ERR_STREAM_CANNOT_PIPE', 'Cannot pipe, not readable'))
+      this.emit(
+        'error',
+        createCodedError(Error, 'ERR_STREAM_CANNOT_PIPE', 'Cannot pipe, not readable'),
+      )
     }
     cork(): void {
       this.writableCorked++
@@ -167,11 +171,13 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
     _assertNotSent(verb: string): void {
       if (!this.headersSent) return
       const message = `Cannot ${verb} headers after they are sent to the client`
-      throw createError(Error, 'ERR_HTTP_HEADERS_SENT', message)
+      throw createCodedError(Error, 'ERR_HTTP_HEADERS_SENT', message)
     }
 
     #warnUnlessEndedAtOnce(): void {
-      scheduleUntraced(context, 0, () => this.writableEnded || warnAtRunningCode(streamingWarning))
+      const site = { sim, instance, line: findRunningLine() }
+      const warn = (): void => warnAboutLimit(site, streamingWarning)
+      scheduleUntraced(context, 0, () => this.writableEnded || this._beginStreaming(warn))
     }
 
     #addChunk(chunk: unknown, encoding: unknown): void {
@@ -180,7 +186,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
         throw createNodeArgumentTypeError('chunk', expected, chunk)
       }
       if (this.writableEnded) {
-        const error = createError(Error, 'ERR_STREAM_WRITE_AFTER_END', 'write after end')
+        const error = createCodedError(Error, 'ERR_STREAM_WRITE_AFTER_END', 'write after end')
         if (!this.destroyed) nextTick(() => this.emit('error', error))
         return
       }

@@ -1,9 +1,11 @@
 /** Reads the arguments of `http.request`. */
+
 import type { AbortSignal } from '../../globals/abort.ts'
 import { installedGlobals } from '../../globals/installed-globals.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { warnAtRunningCode } from '../../report-refusal.ts'
 import type { HttpAgent } from './agent.ts'
-import { createError, validateHeaderName } from './http-errors.ts'
+import { validateHeaderName } from './http-errors.ts'
 
 export interface RequestOptions {
   readonly protocol: string
@@ -37,11 +39,11 @@ export function parseRequestOptions(protocol: string, [first, second]: unknown[]
     : { ...(first as object) }
   if ((given.protocol || protocol) !== protocol) {
     const message = `Protocol "${given.protocol}" not supported. Expected "${protocol}"`
-    throw createError(TypeError, 'ERR_INVALID_PROTOCOL', message)
+    throw createCodedError(TypeError, 'ERR_INVALID_PROTOCOL', message)
   }
   const path = String(given.path || '/')
   if (/[^\x21-\xff]/.test(path))
-    throw createError(
+    throw createCodedError(
       TypeError,
       'ERR_UNESCAPED_CHARACTERS',
       'Request path contains unescaped characters',

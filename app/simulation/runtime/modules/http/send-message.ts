@@ -1,4 +1,5 @@
 /** Sends the request of a `ClientRequest` as a call, and reports failures as `node:http` does. */
+
 import {
   findHttpResponse,
   type HttpRequestMessage,
@@ -6,15 +7,16 @@ import {
   httpProtocol,
 } from '../../../../model/trace/http-message-payloads.ts'
 import type { AbortSignal } from '../../globals/abort.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { type SdkCallSite, warnAtCallSite } from '../../sdk/call-site.ts'
 import { CallError, isClosedByCallee } from '../../sdk/errors.ts'
 import { getRouteNamer, resolveHost } from '../../sdk/fetch.ts'
-import { encodeBody, encodeHeaders } from '../../sdk/http-messages.ts'
+import { encodeBody, encodeHeaders, encodeHeadersVerbatim } from '../../sdk/http-messages.ts'
 import { expectsBody, findResponseHeaderFailure } from '../../sdk/http-protocol-rules.ts'
 import { warnAboutUnknownHost, warnIfUnreachable } from '../../sdk/http-warnings.ts'
 import type { CallFunction } from '../../sdk/rpc.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
-import { createError, createResetError } from './http-errors.ts'
+import { createResetError } from './http-errors.ts'
 import type { OutgoingContent } from './outgoing-message.ts'
 
 interface OutgoingRequest extends OutgoingContent {
@@ -30,9 +32,13 @@ const explainWrongLength = (declared: number, actual: number): string =>
   `Content-Length is ${declared}, but the body has ${actual} bytes, so the server ` +
   `${declared > actual ? 'waits for the rest' : 'responds with 400'}. Remove the header when you change a body.`
 
-function encodeRequest(site: SdkCallSite, request: OutgoingRequest): HttpRequestMessage {
+function encodeRequest(
+  site: SdkCallSite,
+  request: OutgoingRequest,
+  keepsOrder = false,
+): HttpRequestMessage {
   const { method, path, port, body, isChunked } = request
-  const headers = encodeHeaders(request.headers)
+  const headers = (keepsOrder ? encodeHeadersVerbatim : encodeHeaders)(request.headers)
   const length = request.headers.get('content-length')
   if (length !== null) {
     headers['content-length'] = length
@@ -50,18 +56,22 @@ function encodeRequest(site: SdkCallSite, request: OutgoingRequest): HttpRequest
 function parseResponse(payload: unknown): HttpResponseMessage {
   const response = findHttpResponse(payload)
   if (response === null)
-    throw createError(Error, 'EPROTO', 'The service responded from handle() instead of a server')
+    throw createCodedError(
+      Error,
+      'EPROTO',
+      'The service responded from handle() instead of a server',
+    )
   const failure = findResponseHeaderFailure(response)
   if (failure === null) return response
   const code = failure.code!.startsWith('HPE_') ? failure.code! : 'HPE_HEADER_OVERFLOW'
-  throw createError(Error, code, `Parse Error: ${failure.message}`)
+  throw createCodedError(Error, code, `Parse Error: ${failure.message}`)
 }
 
 function createConnectionError(error: CallError, { host, port }: OutgoingRequest): Error {
   if (isClosedByCallee(error)) return createResetError('socket hang up')
   if (error.code === 'lost')
     return Object.assign(createResetError('read ECONNRESET'), { errno: -104, syscall: 'read' })
-  const refusal = createError(Error, 'ECONNREFUSED', `connect ECONNREFUSED ${host}:${port}`)
+  const refusal = createCodedError(Error, 'ECONNREFUSED', `connect ECONNREFUSED ${host}:${port}`)
   return Object.assign(refusal, { errno: -111, syscall: 'connect', address: host, port })
 }
 
@@ -74,14 +84,15 @@ export function sendMessage(
   const receiver = resolveHost(sim.deployment, host)
   if (receiver === null) {
     warnAboutUnknownHost(site, host)
-    const error = createError(Error, 'ENOTFOUND', `getaddrinfo ENOTFOUND ${host}`)
+    const error = createCodedError(Error, 'ENOTFOUND', `getaddrinfo ENOTFOUND ${host}`)
     return Promise.reject(
       Object.assign(error, { errno: -3008, syscall: 'getaddrinfo', hostname: host }),
     )
   }
   const name = getRouteNamer(receiver.service).getName(method, path.split('?')[0]!)
   const call = getBinding('$call') as CallFunction
-  const outcome = call(line, receiver.target, name, encodeRequest(site, request), { signal })
+  const message = encodeRequest(site, request, receiver.service.usesNodeHttp)
+  const outcome = call(line, receiver.target, name, message, { signal })
   return (outcome as Promise<unknown>).then(parseResponse, (error: unknown) => {
     if (!(error instanceof CallError)) throw error
     // A 5xx response is a failed call.

@@ -1,11 +1,14 @@
 /** Implements `http.ServerResponse`. */
+
 import type { HttpHeaderRecord } from '../../../../model/trace/http-message-payloads.ts'
 import { getReasonPhrase } from '../../../../model/trace/http-message-payloads.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { nullBodyStatuses } from '../../globals/response.ts'
 import { warnAboutMissingMembers } from '../../report-refusal.ts'
+import { defaultKeepAliveMs, formatKeepAlive } from '../../sdk/default-response-headers.ts'
 import type { ResponseParts } from '../../sdk/http-listeners.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
-import { createError } from './http-errors.ts'
+import { scheduleUntraced } from '../sockets/client-hooks.ts'
 import type { HttpSocket } from './http-socket.ts'
 import type { OutgoingContent, OutgoingMessageClass } from './outgoing-message.ts'
 import type { Listener } from './stream-types.ts'
@@ -18,21 +21,25 @@ interface ServerRequest {
   readonly headers: HttpHeaderRecord
 }
 
+const briefStreamMs = 1_000
+
 const missingMembers =
   'assignSocket detachSocket writeContinue writeEarlyHints writeHeader writeInformation writeProcessing'
 
 export function defineServerResponse(
-  { loadModule }: BuiltinModuleContext,
+  context: BuiltinModuleContext,
   OutgoingMessage: OutgoingMessageClass,
 ) {
-  const nextTick = loadModule('process').nextTick as (task: () => void) => void
+  const nextTick = context.loadModule('process').nextTick as (task: () => void) => void
 
   class ServerResponse extends OutgoingMessage {
     statusCode = 200
     statusMessage: string | undefined = undefined
     override sendDate = true
+    _keepAliveTimeout = defaultKeepAliveMs
     readonly req: ServerRequest
     readonly #send: (response: ResponseParts) => void
+    #isStreamed = false
     #statusLine = { status: 200, statusText: 'OK' }
 
     constructor(request: ServerRequest, send: (response: ResponseParts) => void) {
@@ -46,7 +53,7 @@ export function defineServerResponse(
       this._assertNotSent('write')
       const status = code | 0
       if (status < 200 || status > 599)
-        throw createError(
+        throw createCodedError(
           RangeError,
           'ERR_HTTP_INVALID_STATUS_CODE',
           `Invalid status code: ${code}`,
@@ -73,6 +80,17 @@ export function defineServerResponse(
       return this
     }
 
+    /** A client that waits for the whole body notices only a stream that breaks or lasts long. */
+    _beginStreaming(warn: () => void): void {
+      this.#isStreamed = true
+      const warnIfUnfinished = (): void => {
+        if (!this.writableFinished) warn()
+      }
+      if (this.closed) warn()
+      this.socket?.once('close', warnIfUnfinished)
+      scheduleUntraced(context, briefStreamMs, warnIfUnfinished)
+    }
+
     _implicitHeader(): void {
       this.writeHead(this.statusCode)
     }
@@ -83,11 +101,13 @@ export function defineServerResponse(
       if (!headers.has('connection')) {
         const isLast = this.req.headers.connection === 'close'
         headers.set('connection', isLast ? 'close' : 'keep-alive')
-        if (!isLast && !headers.has('keep-alive')) headers.set('keep-alive', 'timeout=5')
+        const keepAlive = isLast ? null : formatKeepAlive(this._keepAliveTimeout)
+        if (keepAlive !== null && !headers.has('keep-alive')) headers.set('keep-alive', keepAlive)
       }
       if (hasBody && isChunked) headers.set('transfer-encoding', 'chunked')
       this.socket?._release()
-      this.#send({ ...this.#statusLine, headers, content: hasBody ? body : null })
+      const content = hasBody ? body : null
+      this.#send({ ...this.#statusLine, headers, content, isStreamed: this.#isStreamed })
       if (this.socket?.destroyed) return
       this.writableFinished = true
       nextTick(() => {

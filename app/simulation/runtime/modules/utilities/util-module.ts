@@ -1,22 +1,31 @@
-/** Implements a subset of `node:util`. It formats objects as the log does. */
+/** Implements a subset of `node:util`. */
 import { installedGlobals } from '../../globals/installed-globals.ts'
 import { createNodeArgumentTypeError } from '../../globals/node-errors.ts'
 import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
-import { formatMessage } from '../../sdk/console.ts'
-import { formatNestedLogValue } from '../../sdk/format-log-value.ts'
+import { formatMessage } from '../../sdk/inspect/format-message.ts'
+import {
+  customInspectSymbol,
+  type InspectOptions,
+  inspectValue,
+} from '../../sdk/inspect/inspect-value.ts'
+import { isDeepEqual } from '../deep-equal.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 
 type Task = (...args: unknown[]) => unknown
 
 const custom = Symbol.for('nodejs.util.promisify.custom')
 const missingMembers =
-  'aborted callbackify debuglog deprecate formatWithOptions getSystemErrorName isDeepStrictEqual ' +
-  'MIMEType parseArgs parseEnv stripVTControlCharacters styleText types'
+  'aborted debuglog deprecate formatWithOptions getSystemErrorName MIMEType parseArgs parseEnv ' +
+  'stripVTControlCharacters styleText types'
 
-function warnAboutFormat(name: string): void {
-  warnAtRunningCode(
-    `In the simulation, util.${name}() formats values as the log does, so its text can differ from that of Node.js. Use JSON.stringify() if the text matters.`,
-  )
+/** Also accepts the older signature, in which `showHidden` and `depth` are separate arguments. */
+function inspect(value: unknown, given?: unknown, depth?: number | null): string {
+  const options = typeof given === 'object' ? { ...given } : { showHidden: given, depth }
+  for (const name of ['colors', 'getters', 'numericSeparator', 'showHidden', 'maxStringLength']) {
+    if (Reflect.get(options, name))
+      warnAtRunningCode(`In the simulation, util.inspect() ignores the option ${name}.`)
+  }
+  return inspectValue(value, options as InspectOptions)
 }
 
 export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContext): object {
@@ -35,18 +44,18 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
     }
   }
   const exports = {
-    format(...parts: unknown[]): string {
-      // `%s` turns a buffer into its text, which has no layout.
-      const isText = (part: unknown) =>
-        ArrayBuffer.isView(part) && typeof parts[0] === 'string' && parts[0].includes('%s')
-      if (parts.some((part) => typeof part === 'object' && part !== null && !isText(part)))
-        warnAboutFormat('format')
-      return formatMessage(parts)
-    },
-    inspect(value: unknown): string {
-      warnAboutFormat('inspect')
-      return formatNestedLogValue(value)
-    },
+    format: (...parts: unknown[]): string => formatMessage(parts),
+    inspect: Object.assign(inspect.bind(null), { custom: customInspectSymbol }),
+    isDeepStrictEqual: (a: unknown, b: unknown): boolean => isDeepEqual(a, b, true),
+    callbackify: (task: (...args: unknown[]) => Promise<unknown>): Task =>
+      function (this: unknown, ...args: unknown[]): void {
+        const callback = args.pop()
+        const nextTick = loadModule('process').nextTick as Task
+        task.apply(this, args).then(
+          (value) => nextTick(callback, null, value),
+          (error) => nextTick(callback, error),
+        )
+      },
     inherits: (child: Task, parent: Task): void =>
       Object.setPrototypeOf(child.prototype, parent.prototype),
     promisify: Object.assign(promisify, { custom }),
@@ -57,6 +66,6 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
     exports,
     "'node:util'",
     missingMembers,
-    'It has promisify, format, inspect, and inherits.',
+    'It has promisify, callbackify, format, inspect, isDeepStrictEqual, and inherits.',
   )
 }

@@ -17,7 +17,7 @@ import { addSocketMembers } from './socket-members.ts'
 const createSyntaxError = (message: string): Error => new DOMException(message, 'SyntaxError')
 
 const blobWarning =
-  'The simulation has no Blob, so a binary message arrives as an ArrayBuffer. Set ' +
+  'In the simulation, a binary message arrives as an ArrayBuffer instead of a Blob. Set ' +
   "socket.binaryType = 'arraybuffer' to get the same result in production."
 const optionsRefusal =
   'The standard WebSocket takes no options. To set headers or a timeout, import { WebSocket } ' +
