@@ -124,6 +124,17 @@ describe.each(backends)('$backend database', ({ sessions }) => {
     expect([values, runWarnings]).toEqual([[1, 3], []])
   })
 
+  test('a timeout that a function sets applies to the next statement', async () => {
+    const { logs } = await run(
+      `await db.query("create function hurry() returns void language sql as 'set statement_timeout = 50'")
+      log(await outcome(db.query('select pg_sleep(0.1)')))
+      await db.query('select hurry()')
+      log(await outcome(db.query('select pg_sleep(0.1)')))`,
+      { sessions },
+    )
+    expect(logs).toEqual(['ok', '57014'])
+  })
+
   test('a timeout never expires by the wall clock', async () => {
     const { logs } = await run(
       `await db.query('do $$ begin set statement_timeout = 1; end $$')
