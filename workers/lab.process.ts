@@ -21,6 +21,8 @@ process.env.TZ = 'UTC'
 requireEvalDisabled()
 
 const heartbeatMs = 50
+/** A live run mostly waits, and one without a viewer needs no steady stream of trace rows. */
+const unwatchedHeartbeatMs = 500
 /** The supervisor still needs the memory of an idle process, and its SQL thread must expire. */
 const idleHeartbeatMs = 20_000
 
@@ -87,13 +89,14 @@ process.on('SIGINT', () => {})
 
 let openCommandCount = 0
 let isIdle = true
+let busyHeartbeatMs = heartbeatMs
 let heartbeat: NodeJS.Timeout | undefined
 
 /** An idle process sends few heartbeats, because each one also wakes the main process. */
 function scheduleHeartbeat(): void {
   clearTimeout(heartbeat)
   isIdle = openCommandCount === 0
-  heartbeat = setTimeout(sendHeartbeat, isIdle ? idleHeartbeatMs : heartbeatMs).unref()
+  heartbeat = setTimeout(sendHeartbeat, isIdle ? idleHeartbeatMs : busyHeartbeatMs).unref()
 }
 
 function sendHeartbeat(): void {
@@ -110,6 +113,10 @@ scheduleHeartbeat()
 
 function handleCommand(command: LabProcessCommand): void {
   const needsAnswer = !['stop', 'shared-run', 'live'].includes(command.type)
+  if (command.type !== 'live') {
+    const isUnwatched = command.type === 'run' && command.spec.live && !command.spec.history
+    busyHeartbeatMs = isUnwatched ? unwatchedHeartbeatMs : heartbeatMs
+  }
   // A series of short jobs must not postpone the heartbeat.
   if (needsAnswer && openCommandCount++ === 0 && isIdle) scheduleHeartbeat()
   if (command.type !== 'query') worker.postMessage(command)

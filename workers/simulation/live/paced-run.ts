@@ -17,6 +17,9 @@ const maxStartupMs = 60_000
 const settleMs = 3_000
 const sliceMs = 10
 const maxSleepMs = 100
+/** Without recent inputs, the thread wakes this much later, so that nearby events share a slice. */
+const quietDelayMs = 10
+const quietAfterUs = 1_000_000
 const reportIntervalUs = 500_000
 
 interface PacedRunPorts {
@@ -42,9 +45,11 @@ export async function advancePaced(
   const readClock = (): number => clock.read(performance.now(), live.nextUs)
   const inputs: LiveInput[] = []
   let reportedUs = 0
+  let lastInputUs = 0
 
   function add(untimed: UntimedInput, client?: number): void {
-    const input = { ...untimed, atMs: readClock() / 1000 }
+    lastInputUs = readClock()
+    const input = { ...untimed, atMs: lastInputUs / 1000 }
     inputs.push(input)
     live.add(JSON.stringify(input), client)
   }
@@ -63,11 +68,13 @@ export async function advancePaced(
     return `The live run ended because it reached the limit of ${liveLimits.durationMs / 60_000} minutes.`
   }
 
+  /** A slice ends at a response, so that the client does not wait for unrelated events. */
   function runSlice(): void {
     const untilMs = performance.now() + sliceMs
     while (
       !sim.finished &&
       !clock.isPaused &&
+      !live.hasMessages &&
       live.nextUs <= readClock() &&
       performance.now() < untilMs
     )
@@ -85,12 +92,14 @@ export async function advancePaced(
     // Microtasks can be drained only from a task, so the slices are callbacks instead of a loop.
     const schedule = (): void => {
       cancelSlice()
-      const waitMs = clock.isPaused ? maxSleepMs : (live.nextUs - readClock()) / 1000
+      const nowUs = readClock()
+      const waitMs = clock.isPaused ? maxSleepMs : (live.nextUs - nowUs) / 1000
+      const delayMs = nowUs - lastInputUs > quietAfterUs ? quietDelayMs : 0
       if (waitMs <= 0) cancelSlice = clearImmediate.bind(null, setImmediate(onDue))
       else
         cancelSlice = clearTimeout.bind(
           null,
-          setTimeout(onDue, Math.min(maxSleepMs, Math.ceil(waitMs))),
+          setTimeout(onDue, Math.min(maxSleepMs, Math.ceil(waitMs)) + delayMs),
         )
     }
     const onDue = (): void => {

@@ -90,6 +90,11 @@ export class LiveInputs {
     return input === undefined ? Number.POSITIVE_INFINITY : msToUs(input.atMs)
   }
 
+  /** Whether something waits to be passed to a client. */
+  get hasMessages(): boolean {
+    return this.#output !== null && this.#output.messages.length > 0
+  }
+
   get system(): LiveSystem {
     return { ...describeSystem(this.#sim), examples: this.#examples }
   }
