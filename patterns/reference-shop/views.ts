@@ -127,6 +127,23 @@ const getTopic = (queue: string): string => queue.slice(queue.indexOf('.') + 1)
 const listDeliveries = (run: ViewRun, topic: string) =>
   run.events('deliver').filter(({ name }) => getTopic(name) === topic)
 
+/** Returns a hop for each message that reaches the queue of a service while that service is down. */
+function listWaitingMessages(run: ViewRun): ArchitectureRoute['hops'] {
+  const changes = [...run.events('crash'), ...run.events('ready')].sort((a, b) => a.event - b.event)
+  return run.events('route').flatMap(({ event, name: queue }) => {
+    const service = queue.split('.')[0]!
+    const latest = changes.findLast((it) => it.instance === service && it.event < event)
+    if (latest?.kind !== 'crash') return []
+    return {
+      event,
+      from: 'broker',
+      to: service,
+      label: `${getTopic(queue)} waits`,
+      isFailure: true,
+    }
+  })
+}
+
 function listHops(run: ViewRun, calls: readonly CallView[]): ArchitectureRoute['hops'] {
   const requests = calls.map(({ event, from, service, method, outcome }) => {
     // The link to the catalog has room for only a short label.
@@ -145,7 +162,9 @@ function listHops(run: ViewRun, calls: readonly CallView[]): ArchitectureRoute['
   const delivered = run.events('deliver').map(({ event, peer, instance, name }) => {
     return { event, from: peer, to: instance, label: getTopic(name) }
   })
-  return [...requests, ...published, ...delivered].sort((a, b) => a.event - b.event)
+  return [...requests, ...published, ...listWaitingMessages(run), ...delivered].sort(
+    (a, b) => a.event - b.event,
+  )
 }
 
 /** Returns the failures of the checks, each with the service whose rows are wrong. */

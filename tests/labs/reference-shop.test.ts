@@ -2,6 +2,7 @@
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
+import type { ArchitectureData, Fault } from '../../app/model/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -37,6 +38,21 @@ test('a refused connection in a consumer is not reported as a bug', async () => 
     [],
     [],
   ])
+})
+
+test('the figure shows the command that waits while the payment service is down', async () => {
+  const listLabels = async (faults: Fault[]) => {
+    const spec = { lab, variant: 'pattern', scenario: 'one-order', seed: 1, knobs: {}, faults }
+    const { views } = await supervisor.run({ ...spec, history: true }).done
+    const { routes } = (views![0] as { data: ArchitectureData }).data
+    return routes[0]!.hops.filter(({ to }) => to === 'payment').map(({ label }) => label)
+  }
+  expect(await listLabels([])).toEqual(['payment.charge'])
+  expect(
+    await listLabels([
+      { kind: 'crash', target: 'payment', when: { atMs: 200 }, restartAfterMs: 1_000 },
+    ]),
+  ).toEqual(['payment.charge waits', 'payment.charge'])
 })
 
 test('a repeated checkout gets its order while the cart service is down', async () => {
