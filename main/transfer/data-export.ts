@@ -1,7 +1,6 @@
 /** Collects the user's files for an export. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { listCredentialNames } from '../../app/analysis/inputs/inspect-inputs.ts'
 import {
   dataFolders,
   findDataPathProblem,
@@ -15,7 +14,7 @@ import {
   temporaryFileSuffix,
 } from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
-import { findStoredInputs } from '../storage/find-stored-inputs.ts'
+import { findStoredCredentialNames } from '../storage/find-stored-inputs.ts'
 import { describeFsError, isFileNotFoundError } from '../storage/fs-errors.ts'
 import { readJsonObject } from '../storage/merge-imported-files.ts'
 import { notebookStorePattern, omitRemovedNotes } from '../storage/removed-notes.ts'
@@ -120,9 +119,8 @@ export function createDataExport(folder: string): {
     if (totalBytes > maxExportBytes) throw createExportTooLargeError()
   }
   omitted.sort((a, b) => (a.file < b.file ? -1 : 1))
-  const credentials = listCredentialNames(
-    [...contents].flatMap(([file, bytes]) => findStoredInputs(file, bytes)),
-  )
+  const names = [...contents].flatMap(([file, bytes]) => findStoredCredentialNames(file, bytes))
+  const credentials = [...new Set(names)]
   return { bytes: encodeExport(Object.assign(contents, { modifiedAt })), omitted, credentials }
 }
 

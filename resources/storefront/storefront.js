@@ -1,6 +1,5 @@
-// This page is test equipment, not an example to copy. It signs its own login with the lab's
-// secret, which a real page must never know.
-const tokenSecret = 'replace-this-with-32-random-bytes'
+// This page is test equipment, not an example to copy. Orrery signs its customer in without a
+// password.
 const productIds = ['lamp', 'mug', 'chair']
 const pollMs = 2_000
 const progressTexts = { placed: 'placed, not yet paid', confirmed: 'paid' }
@@ -15,24 +14,17 @@ let pollTimer
 const find = (id) => document.getElementById(id)
 const formatCents = (cents) => `$${(cents / 100).toFixed(2)}`
 const formatItem = ({ quantity, productId }) => `${quantity} × ${productId}`
-const toBase64Url = (text) =>
-  btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 
+function fetchFromShop(path, options) {
+  return fetch(path, options).catch(() => {
+    throw new Error('The shop cannot be reached. Check that the run is still live.')
+  })
+}
+
+/** Each live run issues its own token, and this page can stay open across runs. */
 async function signIn() {
-  const claims = { sub: 'c-9', aud: 'shop', exp: Math.floor(Date.now() / 1_000) + 900 }
-  const text = [{ alg: 'HS256', typ: 'JWT' }, claims]
-    .map((part) => toBase64Url(JSON.stringify(part)))
-    .join('.')
-  const encoder = new TextEncoder()
-  const key = await crypto.subtle.importKey(
-    'raw',
-    encoder.encode(tokenSecret),
-    { name: 'HMAC', hash: 'SHA-256' },
-    false,
-    ['sign'],
-  )
-  const signature = await crypto.subtle.sign('HMAC', key, encoder.encode(text))
-  return `Bearer ${text}.${toBase64Url(String.fromCharCode(...new Uint8Array(signature)))}`
+  const { token } = await (await fetchFromShop('/login.json')).json()
+  return `Bearer ${token}`
 }
 
 async function send(method, path, json, extraHeaders) {
@@ -41,11 +33,7 @@ async function send(method, path, json, extraHeaders) {
     ...(json && { 'content-type': 'application/json' }),
     ...extraHeaders,
   }
-  const response = await fetch(path, { method, headers, body: json && JSON.stringify(json) }).catch(
-    () => {
-      throw new Error('The shop cannot be reached. Check that the run is still live.')
-    },
-  )
+  const response = await fetchFromShop(path, { method, headers, body: json && JSON.stringify(json) })
   if (extraHeaders && response.status < 500) checkoutKey = crypto.randomUUID()
   if (response.ok) return response.json()
   throw new Error(`${method} ${path} returned ${response.status}: ${await response.text()}`)

@@ -153,6 +153,16 @@ describe.skipIf(!hasClients)('a live lab', { timeout: 300_000 }, () => {
     expect(await getStatus(url)).toBe('000')
   })
 
+  test("does not warn about the storefront's login, which the lab issued", async () => {
+    const lab = await serveLab('reference-shop')
+    const { token } = JSON.parse(await runShell(`curl -s ${lab.page}/login.json`))
+    expect(
+      await runShell(`curl -si ${lab.page}/cart -H 'Authorization: Bearer ${token}'`),
+    ).toContain('200 OK')
+    expect(await lab.stop()).not.toContain('credential')
+    expect(JSON.stringify(lab.activity)).not.toContain('credential')
+  })
+
   test('stops during an endless query, and keeps the earlier inputs', async () => {
     const lab = await serveLab(outbox.id)
     await placeOrder(lab.http.order)

@@ -4,14 +4,13 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import path from 'node:path'
 import type { InputResponse } from '../../app/model/protocol/user-inputs.ts'
 import type { HttpResponseMessage } from '../../app/model/trace/http-message-payloads.ts'
+import type { CredentialLog } from './credential-log.ts'
 import { type InputGate, type Refusal, sizeRefusal } from './input-gate.ts'
 import { maxPendingBytes } from './read-frames.ts'
 
 interface HttpListenerOptions {
   readonly gate: InputGate
   readonly service: string
-  /** The cookies that the lab has set, as `name=value`. A browser shares them among ports. */
-  readonly cookies: Set<string>
   readonly pageFiles?: ReadonlyMap<string, string> | undefined
 }
 
@@ -27,6 +26,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.css': 'text/css',
+  '.json': 'application/json',
 }
 const pagePolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
@@ -60,11 +60,11 @@ function refuse(response: ServerResponse, { status, message }: Refusal): void {
 
 function selectHeaders(
   { headers: { cookie = '', ...others } }: IncomingMessage,
-  cookies: Set<string>,
+  credentials: CredentialLog,
 ): Record<string, string> {
   const own = cookie
     .split(/;\s*/)
-    .filter((pair) => cookies.has(pair))
+    .filter((pair) => credentials.hasCookie(pair))
     .join('; ')
   const kept = Object.entries(others).filter(([name]) => !connectionHeaders.test(name))
   return {
@@ -76,7 +76,7 @@ function selectHeaders(
 function respond(
   response: ServerResponse,
   message: HttpResponseMessage | InputResponse,
-  cookies: Set<string>,
+  credentials: CredentialLog,
 ): void {
   if (!('protocol' in message)) {
     const { status, body } = message
@@ -87,8 +87,8 @@ function respond(
   try {
     for (const [name, value] of Object.entries(message.headers))
       if (!connectionHeaders.test(name)) response.setHeader(name, value)
-    for (const cookie of [message.headers['set-cookie'] ?? []].flat())
-      cookies.add(cookie.split(';')[0]!.trim())
+    for (const cookie of [message.headers['set-cookie'] ?? []].flat()) credentials.addCookie(cookie)
+    credentials.addResponse(JSON.stringify(message.headers))
     response.statusCode = message.status
     response.end(message.body ?? Buffer.from(message.bodyBase64 ?? '', 'base64'))
   } catch (error) {
@@ -99,12 +99,7 @@ function respond(
   }
 }
 
-export function createHttpListener({
-  gate,
-  service,
-  cookies,
-  pageFiles,
-}: HttpListenerOptions): Server {
+export function createHttpListener({ gate, service, pageFiles }: HttpListenerOptions): Server {
   function submit(
     request: IncomingMessage,
     response: ServerResponse,
@@ -116,7 +111,10 @@ export function createHttpListener({
         status: 415,
         message: 'A live run does not accept a binary body. Send text in UTF-8.',
       }
-    const [method, headers] = [`${request.method} ${request.url}`, selectHeaders(request, cookies)]
+    const [method, headers] = [
+      `${request.method} ${request.url}`,
+      selectHeaders(request, gate.credentials),
+    ]
     return gate.submit(
       {
         kind: 'send',
@@ -125,7 +123,8 @@ export function createHttpListener({
         headers,
         ...(body.length > 0 && { body: body.toString() }),
       },
-      (message: HttpResponseMessage | InputResponse) => respond(response, message, cookies),
+      (message: HttpResponseMessage | InputResponse) =>
+        respond(response, message, gate.credentials),
     )
   }
 

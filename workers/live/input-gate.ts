@@ -3,14 +3,13 @@
  */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Socket } from 'node:net'
-import { listCredentialNames } from '../../app/analysis/inputs/inspect-inputs.ts'
 import { userInputLimits } from '../../app/model/protocol/input-limits.ts'
 import {
   type LiveReport,
   liveLimits,
   type UntimedInput,
 } from '../../app/model/protocol/live-types.ts'
-import type { Fault } from '../../app/model/sdk/orrery.d.ts'
+import { CredentialLog } from './credential-log.ts'
 
 export interface Refusal {
   /** The status that an HTTP client gets. */
@@ -43,6 +42,7 @@ export type WriteData = (data: { sql: string } | { command: string } | { bytes: 
 
 export class InputGate {
   readonly password: string
+  readonly credentials = new CredentialLog()
   readonly #ports: GatePorts
   readonly #receivers = new Map<number, (message: never) => void>()
   readonly #notices = new Set<string>()
@@ -70,9 +70,10 @@ export class InputGate {
 
   /** Returns null if the input was accepted. */
   submit<Message>(input: UntimedInput, onResponse?: (message: Message) => void): Refusal | null {
-    const refusal = this.#admit(JSON.stringify(input).length + timeCharacters)
+    const json = JSON.stringify(input)
+    const refusal = this.#admit(json.length + timeCharacters)
     if (refusal !== null) return refusal
-    for (const name of listCredentialNames([input as Fault]))
+    for (const name of this.credentials.addInput(json))
       this.notify(
         `An input may hold a credential (${name}). It will be saved with this run, so do not share the run if that credential is real.`,
       )

@@ -12,6 +12,7 @@ import type { InputGate } from './input-gate.ts'
 import { type LiveSettings, LiveStartError } from './live-settings.ts'
 import { servePostgres } from './postgres-listener.ts'
 import { serveRedis } from './redis-listener.ts'
+import { createStorefrontLogin } from './storefront-login.ts'
 
 const host = '127.0.0.1'
 const defaultFirstPort = 7401
@@ -37,11 +38,16 @@ export class LiveListeners {
 
   async open(
     { services, databases, caches }: LiveSystem,
-    { storefront, pageFiles }: LiveSettings,
+    { storefront, tokenSecret, pageFiles }: LiveSettings,
   ): Promise<LiveAddresses> {
     const gate = this.#gate
     const { password } = gate
-    const cookies = new Set<string>()
+    const files = new Map(pageFiles)
+    if (tokenSecret !== undefined) {
+      const login = createStorefrontLogin(tokenSecret)
+      files.set('/login.json', login)
+      gate.credentials.addResponse(login)
+    }
     const http: Record<string, string> = {}
     const postgres: Record<string, string> = {}
     const redis: Record<string, string> = {}
@@ -49,8 +55,7 @@ export class LiveListeners {
       const server = createHttpListener({
         gate,
         service,
-        cookies,
-        pageFiles: service === storefront ? pageFiles : undefined,
+        pageFiles: service === storefront ? files : undefined,
       })
       http[service] = `http://${await this.#listen(`http ${service}`, server)}`
     }

@@ -24,6 +24,8 @@ const settingsSchema = z.strictObject({
   steps: z.array(stepSchema).default([]),
   /** The service whose address also serves the storefront. */
   storefront: z.string().optional(),
+  /** The lab's secret, with which Orrery signs the storefront's login. */
+  tokenSecret: z.string().optional(),
 })
 
 export type LiveSettings = z.infer<typeof settingsSchema> & {

@@ -115,6 +115,8 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     }
     for (const [index, hash] of report.answers) recording.answers[index] = hash
     reason ??= report.limit
+    // The activity includes the responses to Send, which no listener sees.
+    for (const { body = '' } of report.activity) gate.credentials.addResponse(body)
     gate.deliver(report)
     if (report.activity.length > 0) options.onActivity(report.activity)
     if (report.ready) opening = open(report.ready).catch((error: Error) => stop(error.message))
@@ -132,6 +134,7 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     listeners.close()
     const { error, fingerprint } = done.result
     if (!isOpen) return { done, recorded: null, reason: reason ?? error?.message }
+    recording.outsideCredentials = [...gate.credentials.outsideNames]
     const cause =
       error?.code === 'stopped' ? 'The lab did not respond, so it was ended.' : error?.message
     reason ??=

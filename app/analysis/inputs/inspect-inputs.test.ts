@@ -11,6 +11,13 @@ test('SQL and scripts count as code', () => {
   ])
 })
 
+test('a live recording says which of its credentials came from outside', () => {
+  const recording = { kind: 'live', inputs: [{ ...input, headers: { cookie: 'a', token: 'b' } }] }
+  expect(listCredentialNames([recording])).toEqual(['cookie', 'token'])
+  const faults = [{ ...recording, outsideCredentials: ['token'] }]
+  expect(listCredentialNames({ faults })).toEqual(['token'])
+})
+
 test('finds credentials in headers, queries, and bodies', () => {
   const request = {
     method: 'POST /?api_key=1',

@@ -36,13 +36,24 @@ export function findInputsInJson(text: string): UserInput[] {
   return inputs
 }
 
-const credentialName =
-  /(?<![\w-])[\w-]{0,30}?(?:authorization|cookie|token|secret|password|api[-_]?key)(?=[\\"]*\s*[:=])/gi
+const credentialPattern =
+  /(?<![\w-])[\w-]{0,30}?(?:authorization|cookie|token|secret|password|api[-_]?key)(?=[\\"]*\s*[:=]\s*[\\"]*(?:bearer )?([^\\"&]{0,4096}))/gi
 
-/** Returns the names of the headers, parameters, and fields that usually hold a credential. */
-export function listCredentialNames(faults: readonly Fault[] = []): string[] {
-  const names = listSentTexts(faults).flatMap(
-    (input) => JSON.stringify(input).match(credentialName) ?? [],
-  )
-  return [...new Set(names.map((name) => name.toLowerCase()))]
+/** Finds the headers, parameters, and fields that usually hold a credential. */
+export const findCredentials = (text: string): { name: string; value: string }[] =>
+  [...text.matchAll(credentialPattern)].map(([name, value = '']) => ({
+    name: name.toLowerCase(),
+    value,
+  }))
+
+/** Returns the names of the outside credentials in the inputs that a value contains anywhere. */
+export function listCredentialNames(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return []
+  const { kind, outsideCredentials } = value as Record<string, unknown>
+  if (kind === 'live' && Array.isArray(outsideCredentials)) return outsideCredentials.map(String)
+  const names =
+    kind === 'send' || kind === 'data'
+      ? findCredentials(JSON.stringify(value)).map(({ name }) => name)
+      : Object.values(value).flatMap(listCredentialNames)
+  return [...new Set(names)]
 }

@@ -182,6 +182,7 @@ const liveRecordingSchema = z.strictObject({
   routes: z.array(z.string()),
   inputs: z.array(liveInputSchema),
   answers: z.array(z.int()),
+  outsideCredentials: z.optional(z.array(z.string())),
 })
 const noTrafficSchema = z.strictObject({ kind: z.literal('noTraffic') })
 // A discriminated union rejects a schema that is listed twice.

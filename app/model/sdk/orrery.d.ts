@@ -1209,6 +1209,8 @@ export interface LiveRecording {
   inputs: LiveInput[]
   /** For each input, a hash of what its client received, or 0. */
   answers: number[]
+  /** The names of the headers and fields that may hold a credential which the lab did not issue. */
+  outsideCredentials?: string[] | undefined
 }
 
 /** One input of a live run. `bytes` has one character for each byte of an AMQP command. */
