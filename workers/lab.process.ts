@@ -21,8 +21,11 @@ process.env.TZ = 'UTC'
 requireEvalDisabled()
 
 const heartbeatMs = 50
-/** A live run mostly waits, and one without a viewer needs no steady stream of trace rows. */
-const unwatchedHeartbeatMs = 500
+/**
+ * A live run without a viewer needs no steady stream of trace rows. The watchdog charges a whole
+ * interval at once, so this must stay well below the grace period of a stop.
+ */
+const unwatchedHeartbeatMs = 150
 /** The supervisor still needs the memory of an idle process, and its SQL thread must expire. */
 const idleHeartbeatMs = 20_000
 
