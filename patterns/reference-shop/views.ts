@@ -134,11 +134,13 @@ function listWaitingMessages(run: ViewRun): ArchitectureRoute['hops'] {
     const service = queue.split('.')[0]!
     const latest = changes.findLast((it) => it.instance === service && it.event < event)
     if (latest?.kind !== 'crash') return []
+    // A link has no room for the whole topic as well.
+    const label = `Queued: ${queue.split('.').at(-1)}`
     return {
       event,
       from: 'broker',
       to: service,
-      label: `${getTopic(queue)} waits`,
+      label,
       isFailure: true,
     }
   })

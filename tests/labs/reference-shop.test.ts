@@ -52,7 +52,7 @@ test('the figure shows the command that waits while the payment service is down'
     await listLabels([
       { kind: 'crash', target: 'payment', when: { atMs: 200 }, restartAfterMs: 1_000 },
     ]),
-  ).toEqual(['payment.charge waits', 'payment.charge'])
+  ).toEqual(['Queued: charge', 'payment.charge'])
 })
 
 test('a repeated checkout gets its order while the cart service is down', async () => {
