@@ -113,6 +113,11 @@ export class InFlightMessageIndex {
     }
   }
 
+  /** Whether a topic or queue has held a message at any time. */
+  hasHeldMessages(name: string): boolean {
+    return this.#backlogs.has(name)
+  }
+
   /** Returns the number of undelivered messages of one topic or queue. */
   countBacklog(name: string, row: number): number {
     return Math.max(0, this.#backlogs.get(name)?.countAt(row) ?? 0)

@@ -119,11 +119,12 @@ function buildLinks(indexes: IndexedTrace, lanes: LanesByMapNode): MapNodeLink[]
     )
   }
   for (const name of queues) {
-    const sourceQueue = name.slice(0, -deadLetterSuffix.length)
-    if (!name.endsWith(deadLetterSuffix) || !queues.has(sourceQueue)) continue
+    // A dead-letter queue that nobody reads has messages, but no traffic.
+    const deadQueue = `${name}${deadLetterSuffix}`
+    if (!queues.has(deadQueue) && !indexes.queues.hasHeldMessages(deadQueue)) continue
     add(
-      { nodeId: getQueueNodeId(sourceQueue), replica: 1 },
       { nodeId: getQueueNodeId(name), replica: 1 },
+      { nodeId: getQueueNodeId(deadQueue), replica: 1 },
     )
   }
   return [...links.values()]

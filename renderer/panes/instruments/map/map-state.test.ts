@@ -47,6 +47,16 @@ test('groups replicas into one node and omits an unused broker', () => {
   })
 })
 
+test('shows a dead-letter queue that has a message, although nobody reads it', () => {
+  const trace = indexTrace(`
+    service worker · broker broker
+    1  worker  deliver  →broker orders
+    2  broker  route    orders.dead
+  `)
+  const { links } = buildSystemTopology(trace, { shapes: [], changes: [] })
+  expect(links.at(-1)).toMatchObject({ from: 'queue:orders', to: 'queue:orders.dead' })
+})
+
 test('omits a service that only starts, but keeps one that works or has a fault', () => {
   const trace = indexTrace(`
     load shop · service api · service idle · service cron · service spare
