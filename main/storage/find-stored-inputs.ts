@@ -2,7 +2,7 @@ import { findInputsInJson, listCredentialNames } from '../../app/analysis/inputs
 import type { UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { decodeLooseJson } from './decode-damaged-files.ts'
 
-/** Returns the JSON texts that can hold inputs in a file of the data folder or in a backup of one. */
+/** Returns the JSON texts that can hold inputs in a file of the data folder or in its backup. */
 function listJsonTexts(file: string, content: string | Buffer): string[] {
   if (/(?:^|\/)(?:history|cards|inputs)\.jsonl/i.test(file)) return content.toString().split('\n')
   if (!/(?:^|\/)(?:runs\/|preferences\.json)/i.test(file)) return []

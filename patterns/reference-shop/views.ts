@@ -127,7 +127,7 @@ const getTopic = (queue: string): string => queue.slice(queue.indexOf('.') + 1)
 const listDeliveries = (run: ViewRun, topic: string) =>
   run.events('deliver').filter(({ name }) => getTopic(name) === topic)
 
-/** Returns a hop for each message that reaches the queue of a service while that service is down. */
+/** Returns a hop for each message that reaches the queue of a service while it is down. */
 function listWaitingMessages(run: ViewRun): ArchitectureRoute['hops'] {
   const changes = [...run.events('crash'), ...run.events('ready')].sort((a, b) => a.event - b.event)
   return run.events('route').flatMap(({ event, name: queue }) => {

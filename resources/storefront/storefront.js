@@ -33,7 +33,8 @@ async function send(method, path, json, extraHeaders) {
     ...(json && { 'content-type': 'application/json' }),
     ...extraHeaders,
   }
-  const response = await fetchFromShop(path, { method, headers, body: json && JSON.stringify(json) })
+  const body = json && JSON.stringify(json)
+  const response = await fetchFromShop(path, { method, headers, body })
   if (extraHeaders && response.status < 500) checkoutKey = crypto.randomUUID()
   if (response.ok) return response.json()
   throw new Error(`${method} ${path} returned ${response.status}: ${await response.text()}`)
