@@ -41,28 +41,33 @@ export async function timeUntilShown(
   page: Page,
   selector: string,
   action: () => Promise<unknown>,
+  { disappearsFirst = false } = {},
 ): Promise<number> {
-  const timing = await page.evaluateHandle((selector) => {
-    const readRun = () => {
-      const element = document.querySelector<HTMLElement>(selector)
-      return element && (element.dataset.run ?? '')
-    }
-    const before = readRun()
-    let startMs = 0
-    for (const type of ['keydown', 'click'])
-      addEventListener(type, ({ timeStamp }) => (startMs ||= timeStamp), true)
-    const elapsedMs = new Promise<number>((resolve, reject) => {
-      const observer = new MutationObserver(() => {
-        if ((readRun() ?? before) === before) return
-        observer.disconnect()
-        requestAnimationFrame(() => resolve(performance.now() - startMs))
+  const timing = await page.evaluateHandle(
+    ({ selector, disappearsFirst }) => {
+      const readRun = () => {
+        const element = document.querySelector<HTMLElement>(selector)
+        return element && (element.dataset.run ?? '')
+      }
+      let before = readRun()
+      let startMs = 0
+      for (const type of ['keydown', 'click'])
+        addEventListener(type, ({ timeStamp }) => (startMs ||= timeStamp), true)
+      const elapsedMs = new Promise<number>((resolve, reject) => {
+        const observer = new MutationObserver(() => {
+          if (disappearsFirst && readRun() === null) before = null
+          if ((readRun() ?? before) === before) return
+          observer.disconnect()
+          requestAnimationFrame(() => resolve(performance.now() - startMs))
+        })
+        observer.observe(document, { subtree: true, childList: true, attributes: true })
+        setTimeout(() => reject(new Error(`${location.hash} did not show ${selector}.`)), 120_000)
       })
-      observer.observe(document, { subtree: true, childList: true, attributes: true })
-      setTimeout(() => reject(new Error(`${location.hash} did not show ${selector}.`)), 120_000)
-    })
-    elapsedMs.catch(() => {})
-    return { elapsedMs }
-  }, selector)
+      elapsedMs.catch(() => {})
+      return { elapsedMs }
+    },
+    { selector, disappearsFirst },
+  )
   await action()
   return timing.evaluate(({ elapsedMs }) => elapsedMs)
 }

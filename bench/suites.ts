@@ -25,6 +25,16 @@ const cpu = 'ms of CPU time'
 const queue = { unit: cpu, baseline: { id: 'queue-simjs', name: 'simjs' } } as const
 const calls = { unit: cpu, baseline: { id: 'calls-simjs', name: 'simjs' } } as const
 
+/** The labs in which edits and rebuilds are measured. */
+export const editedLabs: readonly string[] = [
+  'load-balancer',
+  'transactional-outbox',
+  'caching',
+  'exchanges',
+  'partitioned-log',
+  'reference-shop',
+]
+
 export const suites: readonly Suite[] = [
   {
     name: 'start',
@@ -57,6 +67,22 @@ export const suites: readonly Suite[] = [
       { id: 'note', title: 'Selecting a note, until its figure' },
       { id: 'trace', title: 'Opening Trace, until its values' },
       { id: 'apply', title: '**Apply and run**, until the result' },
+    ],
+  },
+  {
+    name: 'editing',
+    needsWindow: true,
+    rows: [
+      ...editedLabs.flatMap((lab) => [
+        {
+          id: `first-${lab}`,
+          title: `The first typed edit in \`${lab}\``,
+          baseline: { id: `later-${lab}`, name: 'a later one' },
+        },
+        { id: `later-${lab}`, title: `A later edit in \`${lab}\`` },
+        { id: `send-${lab}`, title: `A Send in \`${lab}\`` },
+      ]),
+      { id: 'editing-memory', title: 'Peak memory of the app during these edits', unit: 'MB' },
     ],
   },
   {
@@ -104,6 +130,14 @@ export const suites: readonly Suite[] = [
       { id: 'grade-command', title: 'Grading a correct extension on the command line' },
     ],
   },
+  {
+    name: 'rebuilds',
+    needsWindow: true,
+    rows: editedLabs.map((lab) => ({
+      id: `rebuild-${lab}`,
+      title: `Grading a correct rebuild of \`${lab}\` in the app`,
+    })),
+  },
   { name: 'sweeps', rows: [{ id: 'sweep', title: 'Sweeping 20 seeds of a lab with SQL' }] },
   {
     name: 'challenges',
@@ -147,6 +181,17 @@ export const suites: readonly Suite[] = [
       { id: 'queue-traced', title: 'The same queue with a full trace', ...queue },
       { id: 'calls', title: '120,000 requests and responses', ...calls },
       { id: 'calls-traced', title: 'The same requests with a full trace', ...calls },
+    ],
+  },
+  {
+    name: 'http',
+    rows: [
+      {
+        id: 'http',
+        title: '10,000 requests through `fetch` and Hono',
+        unit: cpu,
+        baseline: { id: 'http-sdk', name: '`call` and `handle`' },
+      },
     ],
   },
   {

@@ -1,0 +1,59 @@
+/** Creates correct answers to exercises, and measures how long the app grades them. */
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import type { ApiTransport } from '../app/contract/client.ts'
+import type { GradingDoneReport } from '../app/model/protocol/exercise-types.ts'
+import { buildAnswerCode } from '../app/simulation/exercise/exercise-files.ts'
+import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
+import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
+import { followLink } from './desktop-app.ts'
+
+/** The time between opening an exercise and submitting the answer. */
+const workingMs = 6_000
+
+export interface Answer {
+  readonly lab: string
+  readonly exercise: string
+  readonly code: Readonly<Record<string, string>>
+}
+
+/** Answers the first exercise of that level in each lab. */
+export async function createAnswers(labs: readonly string[], level: string): Promise<Answer[]> {
+  const fork = createLabProcessForker(path.resolve('out/workers/lab.process.js'), 'cold')
+  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0 })
+  const answers: Answer[] = []
+  for (const id of labs) {
+    const lab = readLabFiles('patterns', id)
+    const { lab: description, solutions = [] } = await supervisor.describe(lab)
+    const exercise = description!.exercises.find((it) => it.level === level)!
+    const { edits } = solutions.find((solution) => solution.exercise === exercise.id)!
+    // An exact copy of the reference solution would need fewer runs than a learner's answer.
+    const files = Object.entries(buildAnswerCode(lab.files, exercise, edits))
+      .filter(([file]) => exercise.editable!.includes(file))
+      .map(([file, text]) => [file, `${text}\n// This is the learner's version.\n`])
+    answers.push({ lab: id, exercise: exercise.id, code: Object.fromEntries(files) })
+  }
+  supervisor.close()
+  return answers
+}
+
+export async function timeInApp(page: Page, answer: Answer): Promise<number> {
+  await followLink(page, `#${answer.lab}?exercise=${answer.exercise}`)
+  await page.locator('.view-line').first().waitFor()
+  await page.waitForTimeout(workingMs)
+  return page.evaluate(async (params) => {
+    const { orrery } = window as unknown as { orrery: ApiTransport }
+    const judged = new Promise<GradingDoneReport>((resolve) => {
+      orrery.receive(
+        (event, payload) => event === 'judged' && resolve(payload as GradingDoneReport),
+      )
+    })
+    const startMs = performance.now()
+    const response = await orrery.call('judgeExercise', params)
+    if ('failure' in response) throw new Error(JSON.stringify(response))
+    const { verdict } = await judged
+    if (!verdict.solved) throw new Error(`The answer was rejected: ${JSON.stringify(verdict)}`)
+    return performance.now() - startMs
+  }, answer)
+}
