@@ -1,7 +1,7 @@
 /**
  * PostgreSQL's timeout settings in virtual time. PostgreSQL stores the values, so `SET LOCAL`,
  * `RESET`, and savepoints work as usual, but its own timers never run: the simulation reads the
- * values back after each statement that may change them, and enforces them.
+ * values back after each statement and enforces them.
  */
 
 import type { SqlStatementInfo } from './embedded/classify-statement.ts'

@@ -10,6 +10,7 @@ import type {
 import type { DeterministicEnv } from './deterministic-env.ts'
 import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
 import type { PostgresModule } from './pglite-types.ts'
+import { readPostgresSetting } from './read-setting.ts'
 import { createRelationCounterReader } from './relation-counters.ts'
 import { PgWireBuffers } from './wire-buffers.ts'
 
@@ -103,6 +104,10 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
     const memory = new DataView(module.HEAPU8.buffer)
     memory.setUint32(module._ExecutorCheckPerms_hook, this.#countingHook, true)
     return this.#tableStatements
+  }
+
+  readSetting(name: string): string | null {
+    return this.#module === null ? null : readPostgresSetting(this.#module, name)
   }
 
   createCounterReader(relations: readonly RelationFile[]): RelationCounterReader {

@@ -113,6 +113,8 @@ export interface PostgresModule {
     firstBlockBytes: number,
     maxBlockBytes: number,
   ): number
+  /** Returns the address of the value, or 0. */
+  _GetConfigOption(nameAt: number, isMissingAllowed: number, isRestricted: number): number
   _MemoryContextDelete(context: number): void
   _OidFunctionCall1Coll(oid: number, collation: number, argument: number): number
   _pgl_pq_flush(): void

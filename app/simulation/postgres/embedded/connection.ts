@@ -33,6 +33,7 @@ import {
 import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
 import { NamedStatements } from './named-statements.ts'
+import type { SettingReader } from './plain-session-state.ts'
 import { SessionMultiplexer, type SessionMultiplexerState } from './session-multiplexer.ts'
 import { EmbeddedPgWireChannel } from './wire-channel.ts'
 
@@ -64,6 +65,9 @@ export class EmbeddedConnection {
   readonly #namedStatements = new WeakMap<DbSession, NamedStatements>()
   /** The statements that accessed a table during the last {@link execute}, except the first. */
   nestedStatements = 0
+  /** Whether the run has SQL that would notice if an internal statement were omitted. */
+  isObserved = false
+  readonly #readSetting: SettingReader = (name) => this.port.readSetting!(name)
 
   constructor(port: PostgresTransport, options: EmbeddedConnectionOptions) {
     this.port = port
@@ -72,8 +76,15 @@ export class EmbeddedConnection {
     this.response = this.#channel.response
     this.sessions = new SessionMultiplexer({
       command: (sql) => this.#channel.commandUnlessTerminated(sql),
+      getSettingReader: () => this.getSettingReader(),
       ...options,
     })
+  }
+
+  /** Returns null if settings must be read with statements. */
+  getSettingReader(): SettingReader | null {
+    const isUsable = this.port.readSetting && !this.isObserved && this.fatal === null
+    return isUsable ? this.#readSetting : null
   }
 
   /** The reason the backend terminated, or null while it is running. */

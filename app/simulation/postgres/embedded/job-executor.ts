@@ -37,6 +37,7 @@ import { classifyStatement, type SqlStatementInfo } from './classify-statement.t
 import type { EmbeddedConnection, EmbeddedConnectionOptions } from './connection.ts'
 import { hasTimeLiteral, usesPreparedStatements } from './named-statements.ts'
 import { PageAccessCounter } from './page-access-counter.ts'
+import { observesInternalStatements } from './plain-session-state.ts'
 import { SessionTimeouts } from './session-timeouts.ts'
 
 export interface SqlExecutionOptions
@@ -144,6 +145,7 @@ export class EmbeddedSqlJobExecutor {
     for (const key of applied) this.applied.add(key)
     this.#pages?.reset()
     this.timeouts.reset(this.applied)
+    this.#connection.isObserved = [...this.applied].some(observesInternalStatements)
   }
 
   /**
@@ -160,6 +162,7 @@ export class EmbeddedSqlJobExecutor {
       this.#fail(job, transaction.terminatedBy ?? transactionMisuseErrors.over)
       return []
     }
+    this.#connection.isObserved ||= observesInternalStatements(job.sql)
     if (this.#pages !== null) job.pages = 0
     this.#pages?.begin(session)
     const reading = this.#pages?.reading ?? null

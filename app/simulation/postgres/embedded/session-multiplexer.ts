@@ -13,10 +13,16 @@ import {
   buildSaveSessionSql,
   sessionNoticeCodes,
 } from '../sql/save-restore-session.ts'
+import {
+  buildSessionDifferenceSql,
+  isPlainSetting,
+  type SettingReader,
+  type SettingValues,
+} from './plain-session-state.ts'
 
 /** The saved state of a session, as returned by `orrery.take_out`. */
 export interface SavedSessionState {
-  readonly settings: Readonly<Record<string, string | null>>
+  readonly settings: SettingValues
   readonly locks: readonly { readonly lock: string; readonly how: string; readonly times: number }[]
   /** Maps the placeholder name of each temporary table to its original name. */
   readonly tables: Readonly<Record<string, string>>
@@ -44,7 +50,11 @@ export interface SharedSessionConnection {
    * Executes internal statements and returns the last rows, or no rows if the backend terminates.
    */
   command(sql: string): unknown[]
+  /** Returns null if settings must be read with statements. */
+  getSettingReader(): SettingReader | null
 }
+
+const noOtherState = { locks: [], tables: {}, prepared: [], channels: [], sequences: {} }
 
 /** The pseudo-service name that represents the database owner. */
 const owner = ''
@@ -76,7 +86,7 @@ export class SessionMultiplexer {
   enter(session: DbSession | null): void {
     if (this.isActive(session)) return
     const service = session?.service ?? owner
-    if (!this.#isStateless) this.#swapState(session)
+    if (!this.#isStateless) this.#swap(session)
     else if (session === null) this.#connection.command('reset role')
     else if (service !== this.#activeService) this.#switchRole(service)
     this.#active = session
@@ -175,16 +185,37 @@ export class SessionMultiplexer {
     )
   }
 
-  #swapState(session: DbSession | null): void {
-    const { history, isShared } = this.#connection
+  #swap(session: DbSession | null): void {
     const settings = ['search_path', ...this.#settings]
+    const isPlain = this.#stateKinds.size === 0 && settings.every(isPlainSetting)
+    const read = isPlain ? this.#connection.getSettingReader() : null
+    if (read === null) this.#swapState(session, settings)
+    else this.#swapSettings(session, settings, read)
+    this.#isStale = false
+  }
+
+  #swapSettings(session: DbSession | null, names: readonly string[], read: SettingReader): void {
+    const getValues = (get: SettingReader) => Object.fromEntries(names.map((it) => [it, get(it)]))
+    const active = this.#active
+    if (active?.isOpen) {
+      if (this.#activeService === null) this.#switchRole(active.service)
+      this.#saved.set(active, { ...noOtherState, settings: getValues(read) })
+    }
+    const { settings } = this.#takeState(session)
+    const sql = buildSessionDifferenceSql(read, {
+      service: session?.service ?? null,
+      history: this.#connection.history,
+      settings: getValues((name) => settings[name] ?? null),
+    })
+    if (sql !== '') this.#connection.command(sql)
+  }
+
+  #swapState(session: DbSession | null, settings: readonly string[]): void {
+    const { history } = this.#connection
     if (this.#active !== null) this.#saveState(this.#active, settings)
-    const held = this.#takeSaved(session)
-    const path = session === null ? null : getServiceSearchPath(session.service, isShared)
-    const state = { ...held, settings: { search_path: path, ...held?.settings } }
     const restoreSql = buildRestoreSessionSql(
       settings,
-      state,
+      this.#takeState(session),
       this.#listHeldLocks(),
       this.#orphanedTables,
     )
@@ -193,7 +224,6 @@ export class SessionMultiplexer {
       `reset role; ${buildRowHistorySettingSql(history)}; ${restoreSql}${role}`,
     )
     this.#orphanedTables = []
-    this.#isStale = false
   }
 
   #saveState(session: DbSession, settings: readonly string[]): void {
@@ -210,12 +240,14 @@ export class SessionMultiplexer {
     else this.#orphanedTables.push(...tables)
   }
 
-  #takeSaved(session: DbSession | null): SavedSessionState | undefined {
-    if (session === null) return undefined
+  /** Returns the state with which a session continues, or starts. */
+  #takeState(session: DbSession | null): Pick<SavedSessionState, 'settings'> {
+    if (session === null) return { settings: { search_path: null } }
     const held = this.#saved.get(session) ?? this.#inherited.get(session.service)
     this.#saved.delete(session)
     this.#inherited.delete(session.service)
-    return held
+    const path = getServiceSearchPath(session.service, this.#connection.isShared)
+    return { ...held, settings: { search_path: path, ...held?.settings } }
   }
 
   /** Maps each lock held by an inactive session to whether it is exclusive. */

@@ -9,25 +9,12 @@ import {
   ReferencedTimeoutSettings,
 } from '../timeouts.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
-import { classifyStatement } from './classify-statement.ts'
 import type { EmbeddedConnection } from './connection.ts'
-
-const dataCommands = new Set(['select', 'insert', 'update', 'delete', 'with'])
-const settingAccess = /set_config|pg_settings/i
-/** After such a definition, any statement may change a setting, as through a trigger or a view. */
-const storedCode = /function|procedure|set_config|pg_settings/i
-
-/** Whether a job only reads or writes rows, or begins or ends a transaction. */
-const isDataJob = ({ control, sql }: DatabaseJob): boolean =>
-  control === 'none' ? dataCommands.has(classifyStatement(sql).command) : control !== 'migrate'
 
 export class SessionTimeouts {
   readonly #connection: EmbeddedConnection
   readonly #used = new ReferencedTimeoutSettings()
   readonly #bySession = new Map<DbSession, ConnectionTimeouts>()
-  /** The values that were read outside a transaction, until a job may have changed them. */
-  readonly #known = new Map<DbSession, PgTimeoutValues>()
-  #hasStoredCode = false
 
   constructor(connection: EmbeddedConnection) {
     this.#connection = connection
@@ -42,12 +29,7 @@ export class SessionTimeouts {
   reset(migrations: Iterable<string>): void {
     this.#bySession.clear()
     this.#used.names.clear()
-    this.#known.clear()
-    this.#hasStoredCode = false
-    for (const sql of migrations) {
-      this.#used.addFromText(sql)
-      this.#hasStoredCode ||= storedCode.test(sql)
-    }
+    for (const sql of migrations) this.#used.addFromText(sql)
   }
 
   get(session: DbSession): ConnectionTimeouts | undefined {
@@ -57,42 +39,35 @@ export class SessionTimeouts {
   /** Returns the timeouts that apply to a job that is about to run. */
   before(job: DatabaseJob, nowUs: number): ConnectionTimeouts | undefined {
     this.#used.addFromJob(job)
-    const isData = isDataJob(job)
-    this.#hasStoredCode ||= !isData && storedCode.test(job.sql)
     if (!this.isInUse) return undefined
     // The first session of a service inherits the settings that its migrations made.
     if (!this.#bySession.has(job.session)) this.read(job.session, nowUs)
-    const { setupSql, restoreSql } = job.driverOptions ?? {}
-    if (!isData || this.#hasStoredCode || setupSql || restoreSql || settingAccess.test(job.sql))
-      this.#known.delete(job.session)
     return this.#bySession.get(job.session)
   }
 
-  /** Brings the session's values and its transaction's deadline up to date. */
+  /** Reads the session's current values. */
   read(session: DbSession, nowUs: number): void {
     const connection = this.#connection
     const timeouts = this.#bySession.get(session) ?? new ConnectionTimeouts()
     this.#bySession.set(session, timeouts)
-    const known = this.#known.get(session)
-    const values = known?.size === this.#used.names.size ? known : this.#show(session)
     const hasFailed = connection.response.status === PgTransactionStatus.failed
-    timeouts.update(hasFailed ? null : values, !connection.isIdle, nowUs)
+    timeouts.update(hasFailed ? null : this.#readValues(session), !connection.isIdle, nowUs)
   }
 
-  /** Unlike a query, `SHOW` takes no snapshot. */
-  #show(session: DbSession): PgTimeoutValues {
+  #readValues(session: DbSession): PgTimeoutValues {
     const connection = this.#connection
+    connection.resumeSession(session)
+    const read = connection.getSettingReader()
     const values = new Map<PgTimeoutName, number>()
     for (const name of this.#used.names) {
-      values.set(name, parseShowTimeoutUs(connection.queryInSession(session, `show ${name}`)))
+      // Unlike a query, `SHOW` takes no snapshot.
+      const show = () => parseShowTimeoutUs(connection.queryInSession(session, `show ${name}`))
+      values.set(name, read === null ? show() : 1_000 * Number(read(name)))
     }
-    // The end of a transaction can undo a change.
-    if (connection.isIdle && connection.fatal === null) this.#known.set(session, values)
     return values
   }
 
   forget(session: DbSession): void {
-    this.#known.delete(session)
     this.#bySession.delete(session)
   }
 }

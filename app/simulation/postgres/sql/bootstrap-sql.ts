@@ -19,6 +19,7 @@ export const internalPgNoticeCodes = {
 
 /** The schema that holds Orrery's own objects in a lab's database. */
 export const internalSchemaName = 'orrery'
+export const rowHistorySettingName = `${internalSchemaName}.history`
 
 /**
  * PostgreSQL calls built-in functions by OID, so the original is renamed and a new function takes
@@ -168,7 +169,7 @@ select ${internalSchemaName}.record_existing(place) from ${internalSchemaName}.i
 
 /** Returns the SQL that enables or disables row change reporting. */
 export const buildRowHistorySettingSql = (on: boolean): string =>
-  `set ${internalSchemaName}.history = '${on ? 'on' : 'off'}'`
+  `set ${rowHistorySettingName} = '${on ? 'on' : 'off'}'`
 
 /** Converts the rows of a query plan back to text cells. */
 export const formatPlanCells = (rows: readonly unknown[]): string[][] =>

@@ -264,9 +264,19 @@ export const sessionFunctionsSql = [
   restoreFunctionSql,
 ].join('\n')
 
-/** Formats a value as a JSON literal that does not depend on `standard_conforming_strings`. */
-const toJsonLiteral = (value: unknown): string =>
-  `E'${JSON.stringify(value).replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
+/** Formats a literal that does not depend on `standard_conforming_strings`. */
+const toLiteral = (text: string): string =>
+  `E'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
+const toJsonLiteral = (value: unknown): string => toLiteral(JSON.stringify(value))
+
+/** Returns the SQL that sets or resets a setting, whose name must need no quotes. */
+export function buildSetSettingSql(name: string, value: string | null): string {
+  if (value === null) return `reset ${name}`
+  // `SET` would treat the whole list as the name of one schema.
+  return name === 'search_path'
+    ? `select orrery.set_config('${name}', ${toLiteral(value)}, false)`
+    : `set ${name} = ${toLiteral(value)}`
+}
 
 /**
  * Returns the SQL that saves the given parts of the active session's state in the column `held`.

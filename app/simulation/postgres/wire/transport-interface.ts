@@ -38,6 +38,8 @@ export interface PostgresTransport {
    * functions, and returns the total. Call it before and after each request that it should cover.
    */
   countTableStatements?(): number
+  /** Returns a setting in its base unit, or null if it is unknown. This sends no statement. */
+  readSetting?(name: string): string | null
   /** The reader sends no statement. It is valid until the schema changes or is restored. */
   createCounterReader?(relations: readonly RelationFile[]): RelationCounterReader
 }
