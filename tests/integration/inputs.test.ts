@@ -44,6 +44,18 @@ test('an order after the end extends the run, and SQL sees its shipment', async 
   expect(listProblems(result)).toEqual([])
 })
 
+test('a displayed run serves as the run without inputs', async () => {
+  const settings = { variant: 'naive', history: true }
+  const faults = [send({ sql: 'delete from orders' })]
+  const fresh = createRealSupervisor()
+  const { result: expected } = await fresh.run({ ...base, ...settings, faults }).done
+  fresh.close()
+  await run([], settings)
+  const { checks, movedFaults, fingerprint } = await run(faults, settings)
+  expect(checks.map(({ withoutInputs }) => withoutInputs)).toContain('failed')
+  expect(expected).toMatchObject({ checks, movedFaults, fingerprint })
+})
+
 test('a mistake is the response of its input, and it changes no verdict', async () => {
   const result = await run([
     send({ method: 'GET /nothing' }),

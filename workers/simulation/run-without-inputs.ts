@@ -19,25 +19,48 @@ import type { SimulationRunner } from './simulation-runner.ts'
 import { getRunAbortProblem, runSweepSchedule } from './sweep/run-schedule.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
-/** A learner sends one input after another to the same code, so one result is worth keeping. */
-let latest: { readonly spec: RunSpec; readonly run: RunWithoutInputs } | undefined
+/**
+ * A learner sends one input after another to the same code, and the window compares each run with
+ * that of the original code, so a few results are worth keeping.
+ */
+const maxKnownRuns = 4
+const knownRuns: { readonly spec: RunSpec; readonly run: RunWithoutInputs }[] = []
 
-/** Returns null if the run has no inputs, or if it does not finish without them. */
-export async function runWithoutInputs(
-  runner: SimulationRunner,
-  run: number,
-  { faults = [], ...settings }: RunSpec,
-  post: (message: SimulationThreadMessage) => void,
-): Promise<RunWithoutInputs | null> {
-  if (faults.every(isInjectedFault)) return null
-  const spec = {
+function omitInputs({ faults = [], ...settings }: RunSpec): RunSpec {
+  return {
     ...settings,
     history: false,
     faults: findLiveRecording(faults)
       ? [{ kind: 'noTraffic' as const }]
       : faults.filter((it) => !isUserInput(it)),
   }
-  if (isDeepStrictEqual(latest?.spec, spec)) return latest!.run
+}
+
+function keepRun(spec: RunSpec, session: RunSession, outcome: FinishedRunOutcome): RunWithoutInputs {
+  const run = { checks: structuredClone(outcome.checks), faults: listFaultTimes(session.reader()) }
+  knownRuns.unshift({ spec, run })
+  knownRuns.splice(maxKnownRuns)
+  return run
+}
+
+/** Keeps the result of a displayed run that has no inputs, which the next Send is compared with. */
+export function keepDisplayedRun(spec: RunSpec, session: RunSession, outcome: FinishedRunOutcome): void {
+  const { history, faults = [] } = spec
+  if (history && faults.every(isInjectedFault) && getRunAbortProblem(outcome) === null)
+    keepRun(omitInputs(spec), session, outcome)
+}
+
+/** Returns null if the run has no inputs, or if it does not finish without them. */
+export async function runWithoutInputs(
+  runner: SimulationRunner,
+  run: number,
+  withInputs: RunSpec,
+  post: (message: SimulationThreadMessage) => void,
+): Promise<RunWithoutInputs | null> {
+  if ((withInputs.faults ?? []).every(isInjectedFault)) return null
+  const spec = omitInputs(withInputs)
+  const known = knownRuns.find((other) => isDeepStrictEqual(other.spec, spec))
+  if (known !== undefined) return known.run
   const memory = new TraceBufferPool(run, post)
   const prepared = await runner.prepare(spec)
   if (isRunProblem(prepared)) return null
@@ -51,10 +74,9 @@ export async function runWithoutInputs(
   )
   if (isRunProblem(ended) || runner.stopping || getRunAbortProblem(ended.outcome) !== null)
     return null
-  const checks = structuredClone(ended.outcome.checks)
-  latest = { spec, run: { checks, faults: listFaultTimes(ended.session.reader()) } }
+  const kept = keepRun(spec, ended.session, ended.outcome)
   ended.session.release()
-  return latest.run
+  return kept
 }
 
 /** Returns the parts of a result that depend on the comparison. */

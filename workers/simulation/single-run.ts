@@ -19,7 +19,7 @@ import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcom
 import { isRunProblem } from './compile-lab.ts'
 import { collectLibraryVersions } from './library-versions.ts'
 import type { SimulationThreadMessage } from './messages.ts'
-import { describeInputEffects, runWithoutInputs } from './run-without-inputs.ts'
+import { describeInputEffects, keepDisplayedRun, runWithoutInputs } from './run-without-inputs.ts'
 import { createTraceHash, type SimulationRunner } from './simulation-runner.ts'
 import { getTraceLimits } from './trace-limits.ts'
 
@@ -91,6 +91,7 @@ export async function executeSingleRun(
     ...collectLibraryVersions(Object.values(prepared.inputs.services)),
     ...((baseline ?? session.live) && describeInputEffects(session, outcome, baseline)),
   }
+  keepDisplayedRun(spec, session, outcome)
   const { checks, metrics, virtualMs } = result
   const archivedDatabases = databases.map((database) => {
     const names = database.services.flatMap((service) => Object.keys(finalTables[service] ?? {}))
