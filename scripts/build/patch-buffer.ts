@@ -51,5 +51,21 @@ function addArgumentErrorCode(source: string): string {
   return patched + argumentErrorSource
 }
 
+const subclassSource = `
+const BufferArray = class Buffer extends Uint8Array {}
+BufferArray.prototype.constructor = Buffer
+Buffer.prototype = BufferArray.prototype
+`
+
+/** Changing the prototype of each new array is slow, so they come from a subclass, as in Node.js. */
+function createBuffersFromSubclass(source: string): string {
+  if (source.match(/buf = new Uint8Array/g)?.length !== 4)
+    throw new Error('Cannot patch the buffer package: expected 4 places that create a buffer.')
+  return source
+    .replace('exports.Buffer = Buffer', (line) => line + subclassSource)
+    .replaceAll('buf = new Uint8Array', 'buf = new BufferArray')
+    .replaceAll('Object.setPrototypeOf(buf, Buffer.prototype)', '')
+}
+
 export const patchBuffer = (source: string): string =>
-  addArgumentErrorCode(addBase64UrlEncoding(source))
+  createBuffersFromSubclass(addArgumentErrorCode(addBase64UrlEncoding(source)))

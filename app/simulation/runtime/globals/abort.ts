@@ -1,6 +1,7 @@
 /** Implements the standard `AbortController` and `AbortSignal` with timeouts in virtual time. */
 import { DOMException, Event, EventTarget } from './event-target.ts'
 import { assertUint32Argument, createNodeArgumentTypeError } from './node-errors.ts'
+import { withoutStackTrace } from './stack-traces.ts'
 
 /** Runs a task after a delay in virtual milliseconds. */
 export type VirtualTimeoutScheduler = (ms: number, task: () => void) => void
@@ -12,6 +13,18 @@ let schedule: VirtualTimeoutScheduler = () => {}
 /** Sets the scheduler that `AbortSignal.timeout` uses. */
 export function setAbortTimeoutScheduler(scheduler: VirtualTimeoutScheduler): void {
   schedule = scheduler
+}
+
+/** Most timeouts expire after their request has ended, so nothing ever reads their error. */
+class PendingTimeout {
+  #error: DOMException | undefined
+
+  get error(): DOMException {
+    this.#error ??= withoutStackTrace(
+      () => new DOMException('The operation was aborted due to timeout', 'TimeoutError'),
+    )
+    return this.#error
+  }
 }
 
 export class AbortSignal extends EventTarget {
@@ -57,10 +70,13 @@ export class AbortSignal extends EventTarget {
     return this.#aborted
   }
   get reason(): unknown {
-    return this.#reason
+    return this.#getReason()
+  }
+  #getReason(): unknown {
+    return this.#reason instanceof PendingTimeout ? this.#reason.error : this.#reason
   }
   throwIfAborted(): void {
-    if (this.#aborted) throw this.#reason
+    if (this.#aborted) throw this.#getReason()
   }
 
   static abort(reason?: unknown): AbortSignal {
@@ -71,8 +87,7 @@ export class AbortSignal extends EventTarget {
   static timeout(ms: number): AbortSignal {
     assertUint32Argument('delay', ms)
     const signal = new AbortSignal(constructorKey)
-    const message = 'The operation was aborted due to timeout'
-    schedule(ms, () => abort(signal, new DOMException(message, 'TimeoutError')))
+    schedule(ms, () => abort(signal, new PendingTimeout()))
     return signal
   }
   static any(signals: Iterable<AbortSignal>): AbortSignal {

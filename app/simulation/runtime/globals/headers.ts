@@ -5,20 +5,45 @@ type Pair = [name: string, value: string]
 /** Matches a valid header name or method. */
 export const httpTokenPattern = /^[\w!#$%&'*+.^`|~-]+$/
 
+/** Maps valid names to their lowercase form. A run uses the same few names for every request. */
+const knownNames = new Map<string, string>()
+const maxKnownNames = 500
+
 function normalizeName(method: string, name: unknown): string {
   const text = String(name)
-  if (httpTokenPattern.test(text)) return text.toLowerCase()
-  throw new TypeError(`Headers.${method}: "${text}" is an invalid header name.`)
+  const known = knownNames.get(text)
+  if (known !== undefined) return known
+  if (!httpTokenPattern.test(text))
+    throw new TypeError(`Headers.${method}: "${text}" is an invalid header name.`)
+  if (knownNames.size >= maxKnownNames) knownNames.clear()
+  knownNames.set(text, text.toLowerCase())
+  return text.toLowerCase()
+}
+
+/** Whether a value is printable ASCII and has no space at either end. */
+function isPlainValue(text: string): boolean {
+  const last = text.length - 1
+  for (let i = 0; i <= last; i++) {
+    const code = text.charCodeAt(i)
+    if (code > 126 || code < (i === 0 || i === last ? 33 : 32)) return false
+  }
+  return true
 }
 
 function normalizeValue(method: string, value: unknown): string {
-  const text = String(value).replace(/^[\t\n\r ]+|[\t\n\r ]+$/g, '')
+  const given = String(value)
+  if (isPlainValue(given)) return given
+  const text = given.replace(/^[\t\n\r ]+|[\t\n\r ]+$/g, '')
   if (!/[\0\n\r\u0100-\uFFFF]/.test(text)) return text
   throw new TypeError(
     `Headers.${method}: "${text}" is an invalid header value. A value cannot contain line breaks ` +
       'or characters above U+00FF. Encode it with encodeURIComponent().',
   )
 }
+
+/** Whether a header is valid and already has its normalized form. */
+export const isNormalHeader = (name: string, value: unknown): boolean =>
+  knownNames.get(name) === name && typeof value === 'string' && isPlainValue(value)
 
 function listPairs(init: unknown): Pair[] {
   if (typeof init !== 'object' || init === null) {
@@ -44,15 +69,23 @@ export let areHeadersImmutable: (headers: Headers) => boolean
 /** Lists the names in the order in which they were added, which is the order on the wire. */
 export let listHeaderNames: (headers: Headers) => string[]
 export let getHeaderValues: (headers: Headers) => ReadonlyMap<string, readonly string[]>
+/** Calls `load` only if the headers or a copy of them are used. It must have no side effects. */
+export let deferHeaders: (load: () => Headers) => Headers
 
 export class Headers {
-  readonly #values = new Map<string, readonly string[]>()
+  #entries: Map<string, readonly string[]> | null = null
+  /** Returns the headers that these copy when they are first used. */
+  #load: (() => Headers) | null = null
   #isImmutable = false
   #onMissing: ((name: string) => void) | null = null
 
   constructor(init?: unknown) {
     if (init === undefined) return
-    for (const [name, value] of listPairs(init)) this.append(name, value)
+    const isHeaders = typeof init === 'object' && init !== null && #values in init
+    if (!isHeaders || !hasOriginalMethods(init) || !hasOriginalMethods(this))
+      for (const [name, value] of listPairs(init)) this.append(name, value)
+    else if (init.#load === null) this.#copy(init)
+    else this.#load = init.#load
   }
   static {
     makeHeadersImmutable = (headers) => {
@@ -64,8 +97,41 @@ export class Headers {
     areHeadersImmutable = (headers) => headers.#isImmutable
     getHeaderValues = (headers) => headers.#values
     listHeaderNames = (headers) => [...headers.#values.keys()]
+    deferHeaders = (load) => {
+      const headers = new Headers()
+      if (!hasOriginalMethods(headers)) return load()
+      headers.#load = load
+      return headers
+    }
   }
 
+  get #values(): Map<string, readonly string[]> {
+    if (this.#entries !== null) return this.#entries
+    const load = this.#load
+    this.#load = null
+    this.#entries = new Map()
+    if (load !== null) this.#copy(load())
+    return this.#entries
+  }
+
+  /** Has the effect of appending each entry, without validating it again. */
+  #copy(source: Headers): void {
+    for (const name of source.#sortNames()) {
+      const values = source.#values.get(name)!
+      if (values.length === 1 || name === 'set-cookie') this.#values.set(name, values)
+      else this.append(name, source.get(name))
+    }
+  }
+  /** An insertion sort is fastest, because there are few names and they are often in order. */
+  #sortNames(): string[] {
+    const names: string[] = []
+    for (const name of this.#values.keys()) {
+      let at = names.length
+      for (; at > 0 && names[at - 1]! > name; at--) names[at] = names[at - 1]!
+      names[at] = name
+    }
+    return names
+  }
   #find(key: string): readonly string[] | undefined {
     const values = this.#values.get(key)
     if (values === undefined) this.#onMissing?.(key)
@@ -82,7 +148,8 @@ export class Headers {
     const key = normalizeName('append', name)
     const text = normalizeValue('append', value)
     this.#assertMutable()
-    this.#values.set(key, [...(this.#values.get(key) ?? []), text])
+    const earlier = this.#values.get(key)
+    this.#values.set(key, earlier === undefined ? [text] : [...earlier, text])
   }
   set(name: unknown, value: unknown): void {
     const key = normalizeName('set', name)
@@ -97,7 +164,9 @@ export class Headers {
   }
   get(name: unknown): string | null {
     const key = normalizeName('get', name)
-    return this.#find(key)?.join(key === 'cookie' ? '; ' : ', ') ?? null
+    const values = this.#find(key)
+    if (values?.length === 1) return values[0]!
+    return values?.join(key === 'cookie' ? '; ' : ', ') ?? null
   }
   getSetCookie(): string[] {
     return [...(this.#values.get('set-cookie') ?? [])]
@@ -109,7 +178,7 @@ export class Headers {
   /** Lists the headers by name. Repeated headers are combined, except for `set-cookie`. */
   #list(): Pair[] {
     const pairs: Pair[] = []
-    for (const name of [...this.#values.keys()].sort()) {
+    for (const name of this.#sortNames()) {
       if (name !== 'set-cookie') pairs.push([name, this.get(name)!])
       else for (const cookie of this.getSetCookie()) pairs.push([name, cookie])
     }
@@ -138,3 +207,23 @@ export class Headers {
     return 'Headers'
   }
 }
+
+const {
+  append,
+  set,
+  has,
+  get,
+  getSetCookie,
+  entries,
+  [Symbol.iterator]: iterate,
+} = Headers.prototype
+
+/** A service can replace these methods on the class, in a subclass, or on one object. */
+const hasOriginalMethods = (headers: Headers): boolean =>
+  headers.append === append &&
+  headers.set === set &&
+  headers.has === has &&
+  headers.get === get &&
+  headers.getSetCookie === getSetCookie &&
+  headers.entries === entries &&
+  headers[Symbol.iterator] === iterate

@@ -48,6 +48,7 @@ function normalizeUrl(input: unknown): string {
 
 /** As in the standard, `patch` is not converted to uppercase. */
 function normalizeMethod(given: unknown): string {
+  if (given === 'GET' || given === 'POST') return given
   const method = String(given)
   if (!httpTokenPattern.test(method)) throw new TypeError(`'${method}' is not a valid HTTP method.`)
   if (/^(connect|trace|track)$/i.test(method)) {
@@ -109,9 +110,10 @@ export class Request extends HttpBodyOwner {
     this.#redirect = redirect
     this.#signal = signal
     this.#isStreamed = inherited === null ? init.body instanceof BodyStream : base!.#isStreamed
-    this.#browserOptions = { ...(base === null ? browserOptionDefaults : base.#browserOptions) }
+    this.#browserOptions = base === null ? browserOptionDefaults : base.#browserOptions
     for (const name of browserOptionNames) {
-      if (init[name] !== undefined) this.#browserOptions[name] = init[name]
+      if (init[name] !== undefined)
+        this.#browserOptions = { ...this.#browserOptions, [name]: init[name] }
     }
   }
   static {

@@ -21,6 +21,16 @@ export function resetStackTraceLimit(): void {
   limits.stackTraceLimit = maxFrames
 }
 
+/** Creates an error that does not belong to the running code. */
+export function withoutStackTrace<T extends Error>(create: () => T): T {
+  const limits = Error as unknown as { stackTraceLimit: number }
+  const { stackTraceLimit } = limits
+  limits.stackTraceLimit = 0
+  const error = create()
+  limits.stackTraceLimit = stackTraceLimit
+  return error
+}
+
 /**
  * Installs a stack trace formatter that omits frames outside the lab's files. It also omits
  * columns, because compilation shifts them. As in Node.js, a service can replace the formatter.

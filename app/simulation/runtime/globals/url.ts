@@ -7,9 +7,27 @@ export let getUrlHref: (value: object) => string | undefined = () => undefined
 
 type Part = (typeof urlPartNames)[number]
 
+/** Matches only URLs that the standard leaves unchanged, as most URLs of services are. */
+const plainUrlPattern =
+  /^http:\/\/((?!xn--)([a-z][a-z\d-]*)(?::([1-9]\d{2,3}))?)(\/[\w/-]*)(\?[\w=&-]+)?$/
+
+/** Returns the parts of a plain URL, which is much faster than asking the host. */
+function splitPlainUrl(href: string): string[] | undefined {
+  const match = plainUrlPattern.exec(href)
+  if (match === null) return undefined
+  const [, host = '', hostname = '', port = '', pathname = '', search = ''] = match
+  return [href, `http://${host}`, 'http:', '', '', host, hostname, port, pathname, search, '']
+}
+
 export function createUrlClass(platform: HostFunctions): unknown {
-  const parseParts = (text: unknown, base?: unknown) =>
-    platform.url(String(text), base === undefined ? undefined : String(base))?.split('\n')
+  /** A request parses its URL several times. */
+  let latest: readonly string[] | undefined
+  const parseParts = (given: unknown, base?: unknown) => {
+    const text = String(given)
+    if (base !== undefined) return platform.url(text, String(base))?.split('\n')
+    if (latest?.[0] !== text) latest = splitPlainUrl(text)
+    return latest ?? platform.url(text)?.split('\n')
+  }
 
   class URL {
     #parts: readonly string[]
@@ -33,9 +51,9 @@ export function createUrlClass(platform: HostFunctions): unknown {
       return URL.canParse(text, base) ? new URL(text, base) : null
     }
     static {
-      for (const part of urlPartNames) {
+      for (const [index, part] of urlPartNames.entries()) {
         const get = function (this: URL) {
-          return this.#part(part)
+          return this.#parts[index]
         }
         const set = function (this: URL, value: unknown) {
           this.#change(part, String(value))

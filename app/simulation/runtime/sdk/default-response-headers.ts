@@ -18,7 +18,17 @@ const serverType = 'text/plain; charset=UTF-8'
 const chunkedHeaders = { 'transfer-encoding': 'chunked' }
 const keepAliveHeaders = { connection: 'keep-alive', 'keep-alive': 'timeout=5' }
 
-const formatDate = (nowUs: number): string => new Date(runEpochMs + nowUs / 1000).toUTCString()
+/** The text is shared between instances, so it must not depend on what one of them has replaced. */
+const formatUtc = Date.prototype.toUTCString
+let latestDate = { second: Number.NaN, text: '' }
+
+/** As in Node.js, the text is formatted once per second. */
+function formatDate(nowUs: number): string {
+  const ms = runEpochMs + nowUs / 1000
+  const second = Math.floor(ms / 1000)
+  if (second !== latestDate.second) latestDate = { second, text: formatUtc.call(new Date(ms)) }
+  return latestDate.text
+}
 
 function importsAny(service: CompiledModule, specifiers: readonly string[]): boolean {
   return [service, ...(service.program?.modules ?? [])].some(({ links }) =>

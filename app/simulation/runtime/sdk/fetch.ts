@@ -34,7 +34,7 @@ import {
 import { warnAtCallSite } from './call-site.ts'
 import { addDefaultResponseHeaders } from './default-response-headers.ts'
 import { CallError, isClosedByCallee } from './errors.ts'
-import { countBytes, decodeMessage, encodeBody, encodeHeaders } from './http-messages.ts'
+import { countBytes, encodeBody, encodeHeaders, receiveMessage } from './http-messages.ts'
 import {
   expectsBody,
   type FetchFailure,
@@ -147,10 +147,11 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
     const canHaveBody = !isHead && !nullBodyStatuses.has(status)
     // The `fetch` of Node.js does not reuse the connection of a HEAD request.
     const closes = isHead || attempt.headers.get('connection') === 'close'
-    const received = resolveHost(sim.deployment, attempt.url.hostname)?.service.sendsHonoHeaders
-      ? addDefaultResponseHeaders(message, { nowUs: sim.now, canHaveBody, closes })
-      : message
-    const { headers, content } = decodeMessage(received)
+    const hasDefaults = resolveHost(sim.deployment, attempt.url.hostname)?.service.sendsHonoHeaders
+    const defaults = { nowUs: sim.now, canHaveBody, closes }
+    const { headers, content, readSent } = receiveMessage(message, () =>
+      hasDefaults ? addDefaultResponseHeaders(message, defaults) : message,
+    )
     let body: BodyStream | null = null
     if (canHaveBody) {
       const { signal } = attempt
@@ -159,13 +160,14 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       const { isStreamed } = message
       const transfer = signal || failure || isStreamed ? { signal, failure, isStreamed } : null
       body = new BodyStream(content ?? '', transfer)
-      if (/gzip|deflate|br/i.test(headers.get('content-encoding') ?? '')) {
+      if (/gzip|deflate|br/i.test(readSent('content-encoding') ?? '')) {
         warn(line, 'encoding', () => compressionWarning)
       }
     }
     const response = new Response(body, { status, statusText, headers })
     // The SDK's `serve` sends no default headers. Node.js always sends this one.
-    if (!headers.has('connection')) watchMissingHeaders(response.headers, warnAboutOmittedHeader)
+    if (!hasDefaults && readSent('connection') === null)
+      watchMissingHeaders(response.headers, warnAboutOmittedHeader)
     markResponseFetched(response, attempt.url.href, attempt.redirects > 0)
     return response
   }
@@ -189,12 +191,10 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       protocol: httpProtocol,
       method,
       path: url.pathname + url.search,
-      headers: {
-        ...omitForwardedDefaults(encodeHeaders(headers, host.service.usesNodeHttp)),
-        host: url.host,
-      },
+      headers: omitForwardedDefaults(encodeHeaders(headers, host.service.usesNodeHttp)),
       ...encodeBody(content),
     }
+    message.headers.host = url.host
     if (content !== null && (attempt.isStreamed || headers.has('content-length'))) {
       const declared = Number.parseInt(headers.get('content-length') ?? '', 10)
       const actual = countBytes(content)

@@ -1,6 +1,6 @@
 /** Converts between the plain data of HTTP messages and the `Headers` and bodies of services. */
 import type { HttpHeaderRecord, HttpMessage } from '../../../model/trace/http-message-payloads.ts'
-import { Headers, listHeaderNames } from '../globals/headers.ts'
+import { deferHeaders, Headers, isNormalHeader, listHeaderNames } from '../globals/headers.ts'
 import type { BodyContent } from '../globals/http-body.ts'
 import {
   decodeBase64,
@@ -48,19 +48,45 @@ export function countBytes(content: BodyContent): number {
   return (isMultibyte ? encodeUtf8(content) : content).length
 }
 
+const decodeBody = ({ body, bodyBase64 }: HttpMessage): BodyContent | null =>
+  bodyBase64 === undefined ? (body ?? null) : decodeBase64(bodyBase64)
+
+interface DecodedMessage {
+  readonly headers: Headers
+  readonly content: BodyContent | null
+}
+
 /** Returns the headers and the body that the receiver of a message sees. */
-export function decodeMessage(message: HttpMessage): {
-  headers: Headers
-  content: BodyContent | null
-} {
+export function decodeMessage(message: HttpMessage): DecodedMessage {
   const headers = new Headers()
   for (const [name, value] of Object.entries(message.headers)) {
     for (const item of Array.isArray(value) ? value : [value]) headers.append(name, item)
   }
-  const content = message.bodyBase64 === undefined ? message.body : decodeBase64(message.bodyBase64)
-  if (content === undefined) return { headers, content: null }
+  const content = decodeBody(message)
+  if (content === null) return { headers, content }
   if (!headers.has('content-length') && !headers.has('transfer-encoding')) {
     headers.set('content-length', countBytes(content))
   }
   return { headers, content }
+}
+
+/**
+ * Decodes the message that `addDefaults` returns. Most receivers never read the headers, so those
+ * are decoded on demand if that cannot fail. `readSent` reads a header without decoding them all,
+ * and it may miss a default.
+ */
+export function receiveMessage(
+  message: HttpMessage,
+  addDefaults: () => HttpMessage,
+): DecodedMessage & { readonly readSent: (name: string) => string | null } {
+  const sent = message.headers
+  if (!Object.keys(sent).every((name) => isNormalHeader(name, sent[name]))) {
+    const { headers, content } = decodeMessage(addDefaults())
+    return { headers, content, readSent: (name) => headers.get(name) }
+  }
+  return {
+    headers: deferHeaders(() => decodeMessage(addDefaults()).headers),
+    content: decodeBody(message),
+    readSent: (name) => (sent[name] as string | undefined) ?? null,
+  }
 }

@@ -8,6 +8,8 @@
 const maxRoutes = 50
 const maxSegments = 8
 const maxSegmentLength = 32
+/** Matches a short path in which no segment can be an ID. */
+const plainPathPattern = new RegExp(`^(?:/[a-z-]{1,${maxSegmentLength}}){1,${maxSegments}}$`)
 const commonMethods = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/
 
 /** Any segment with a digit is an ID, except for versions such as `v2` and a few common words. */
@@ -18,6 +20,7 @@ function isIdentifier(segment: string): boolean {
 
 /** Replaces the segments of a path that look like IDs with `:id`. */
 function deriveRoute(pathname: string): string {
+  if (plainPathPattern.test(pathname)) return pathname
   const segments = pathname.slice(1).split('/')
   const kept = segments.slice(0, maxSegments).map((part) => (isIdentifier(part) ? ':id' : part))
   return `/${kept.join('/')}${segments.length > maxSegments ? '/*' : ''}`

@@ -6,7 +6,7 @@ import { AbortController } from '../globals/abort.ts'
 import { BodyStream, wasBodyAccessed } from '../globals/http-body.ts'
 import { Request, setSignalFactory } from '../globals/request.ts'
 import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
-import { decodeMessage } from './http-messages.ts'
+import { receiveMessage } from './http-messages.ts'
 import { addImplicitHeaders } from './http-protocol-rules.ts'
 import { createIncomingMessage } from './incoming-message.ts'
 
@@ -27,10 +27,11 @@ export class IncomingConnection {
   /** `site` is the call of `serve`. */
   createRequest(site: SdkCallSite, message: HttpRequestMessage, detectsClose: boolean): Request {
     const { method, path } = message
-    const { headers, content } = decodeMessage(
-      addImplicitHeaders(message, site.instance.service.name),
+    const { name } = site.instance.service
+    const { headers, content, readSent } = receiveMessage(message, () =>
+      addImplicitHeaders(message, name),
     )
-    const url = `http://${headers.get('host')}${path}`
+    const url = `http://${readSent('host') ?? name.toLowerCase()}${path}`
     const isBodyIgnored = method === 'GET' || method === 'HEAD'
     const body = content === null || isBodyIgnored ? null : new BodyStream(content)
     this.#request = new Request(url, { method, headers, body, duplex: 'half' })
@@ -64,12 +65,26 @@ export function getCallerAddress(name: string): string {
   return `10.${octets.map((octet) => Number.parseInt(octet, 16)).join('.')}`
 }
 
+const requestKey = Symbol('request')
+interface CallerWithRequest {
+  readonly from: string
+  readonly [requestKey]: { readonly request: Request; readonly path: string }
+}
+
+/** With a new getter for each request, V8 would store each caller as a slow dictionary. */
+const incomingProperty = {
+  configurable: true,
+  get: Object.freeze(function (this: CallerWithRequest) {
+    const { request, path } = this[requestKey]
+    return createIncomingMessage(
+      { method: request.method, url: path, headers: Object.fromEntries(request.headers) },
+      { remoteAddress: getCallerAddress(this.from) },
+    )
+  }),
+}
+
 /** Adds `incoming`, a subset of Node.js's `IncomingMessage`, to a handler's second argument. */
 export function addIncomingMessage(caller: { from: string }, request: Request, path: string): void {
-  const get = () =>
-    createIncomingMessage(
-      { method: request.method, url: path, headers: Object.fromEntries(request.headers) },
-      { remoteAddress: getCallerAddress(caller.from) },
-    )
-  Object.defineProperty(caller, 'incoming', { get, configurable: true })
+  Object.defineProperty(caller, requestKey, { value: { request, path }, configurable: true })
+  Object.defineProperty(caller, 'incoming', incomingProperty)
 }

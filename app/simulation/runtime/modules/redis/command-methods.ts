@@ -15,15 +15,18 @@ export function defineCommandMethods<Target extends object>(
   prototype: Target,
   run: (target: Target, encode: () => EncodedCommand) => unknown,
 ): void {
+  // Adding a property to a prototype copies its layout, so the methods are collected first.
+  const methods: Record<string, unknown> = Object.create(null)
   for (const [name, { command }] of redisMethods) {
     const method = function (this: Target, ...args: unknown[]): unknown {
       return run(this, () => encodeMethodCall(name, args))
     }
-    Reflect.set(prototype, name, method)
-    if (name.toUpperCase() === command) Reflect.set(prototype, command, method)
+    methods[name] = method
+    if (name.toUpperCase() === command) methods[command] = method
   }
+  Object.setPrototypeOf(prototype, Object.setPrototypeOf(methods, Object.getPrototypeOf(prototype)))
   refuseUnknownMethods(
-    prototype,
+    methods,
     (name) =>
       `The Redis method ${name}() is not available in the simulation. ${suggestAlternative(name)}`,
   )
