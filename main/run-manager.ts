@@ -9,11 +9,8 @@ import type { SqlQueryRequest, SqlQueryResult } from '../app/model/protocol/sql-
 import type { StepAnswer, StepQuestion, StepRefusal } from '../app/model/protocol/step-recording.ts'
 import type { SweepSpec } from '../app/model/protocol/sweep-types.ts'
 import { askAboutSteps } from '../app/simulation/supervisor/ask-about-steps.ts'
-import type {
-  LabProcessJobHandle,
-  RecordedRun,
-  Supervisor,
-} from '../app/simulation/supervisor/supervisor.ts'
+import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-process-job.ts'
+import type { RecordedRun, Supervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../app/simulation/supervisor/sweep-and-shrink.ts'
 
 /** Each run is a process that can use one core and one gigabyte of memory. */
@@ -66,7 +63,7 @@ export class RunManager {
     spec: RunSpec,
     caller: ApiCallerWindow,
     onCompleted: (done: RunDoneReport) => void,
-    replaySpec = spec,
+    { replaySpec = spec, isBackground = false } = {},
   ): { run: number } {
     this.#checkCapacity()
     const onReport = (report: LabProcessReport): void => {
@@ -76,7 +73,10 @@ export class RunManager {
       if (report.type === 'done' && report.result.error === null) onCompleted(report)
       forwardReport(report, job.id, caller)
     }
-    const job = this.#supervisor.run(spec, onReport, { recorded: this.#findExecutedRun(spec) })
+    const job = this.#supervisor.run(spec, onReport, {
+      recorded: this.#findExecutedRun(spec),
+      isBackground,
+    })
     return this.#trackJob(job, caller)
   }
 
@@ -176,7 +176,10 @@ export class RunManager {
     if (other && (other.isPreparation ? other.run !== run : other.run < run && !isPreparation))
       other.job.stop()
     const start: Supervisor['run'] = (spec) => {
-      const job = this.#supervisor.run(spec, undefined, { isPreparation })
+      const job = this.#supervisor.run(spec, undefined, {
+        isPreparation,
+        isBackground: !isPreparation,
+      })
       this.#recording = { run, isPreparation, job }
       return job
     }

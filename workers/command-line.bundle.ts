@@ -1,9 +1,7 @@
 /** Parses and executes a command. `cli.ts` loads this bundle. */
 import type { CommandLineHost } from '../app/simulation/supervisor/command-line-host.ts'
-import {
-  createSupervisor,
-  type LabProcessJobHandle,
-} from '../app/simulation/supervisor/supervisor.ts'
+import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-process-job.ts'
+import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
 import { cliHelpText, formatCommandHelp } from './cli/args/usage.ts'

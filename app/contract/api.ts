@@ -280,6 +280,8 @@ export const apiMethods = {
       host: z.enum(['simulation', 'threads', 'servers']).optional(),
       /** Paces the run to the wall clock, and opens its ports until it is stopped. */
       live: z.boolean().optional(),
+      /** Lets other runs go first. The trace is then sent when the run has ended. */
+      isBackground: z.boolean().optional(),
       /** Whether to record row changes for the tables pane. */
       history: z.boolean(),
       /** Set to repeat a replay from before simulation version 7, which reworded many messages. */

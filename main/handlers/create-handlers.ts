@@ -111,7 +111,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     ...createConsentHandlers(consent, labService, options.catalogue),
 
     startRun: async (params, caller) => {
-      const { history, exercise, host, earlierWording } = params
+      const { history, exercise, host, earlierWording, isBackground } = params
       const exerciseOption = exercise === undefined ? {} : { exercise }
       const planned = await labService.workspaces.planRun(params)
       const spec = {
@@ -124,7 +124,10 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
       if (params.live)
         return liveRuns.start(spec, options.catalogue.readLiveSettings(spec.lab), caller)
       const replaySpec = { ...spec, ...planned.replaySource }
-      return runs.start(spec, caller, () => labService.recordRun(params.lab), replaySpec)
+      return runs.start(spec, caller, () => labService.recordRun(params.lab), {
+        replaySpec,
+        isBackground,
+      })
     },
     startSweep: async (params, caller) => {
       return runs.startSweep(

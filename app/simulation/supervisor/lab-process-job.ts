@@ -4,6 +4,7 @@ import type {
   LabProcessCommand,
   LabProcessReport,
 } from '../../model/protocol/lab-process-messages.ts'
+import type { LiveCommand } from '../../model/protocol/live-types.ts'
 import { defaultRunLimits, type RunLimits } from '../../model/protocol/run-limits.ts'
 import type {
   LabFiles,
@@ -36,11 +37,23 @@ export type LabProcessJobCommand = Exclude<
   { type: 'stop' | 'query' | 'shared-run' | 'live' }
 >
 
+/** A running job. `done` always resolves and never rejects. */
+export interface LabProcessJobHandle<T> {
+  readonly id: number
+  /** Asks the job to stop, and kills its process if it does not. */
+  stop(): void
+  /** Passes a command to a live run. */
+  send?(command: LiveCommand): void
+  readonly done: Promise<T>
+}
+
 export interface JobRole {
   /** Set if the job shares the cores with others of one task, so that no spare process starts. */
   readonly isAssistant?: boolean
   /** Set if nobody waits for the job. It never starts beside other jobs, and they stop it. */
   readonly isPreparation?: boolean
+  /** Set for a run that is needed, but that gives way to the user's own. See `runInBackground`. */
+  readonly isBackground?: boolean
 }
 
 /** A job in a lab process, with its command, listener, and progress. */
@@ -54,6 +67,7 @@ export class LabProcessJob {
   /** Whether the job only executes runs for a grading job or a design's submission. */
   readonly isAssistant: boolean
   readonly isPreparation: boolean
+  readonly isBackground: boolean
   readonly lab: string
   readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
@@ -70,7 +84,7 @@ export class LabProcessJob {
   constructor(
     command: LabProcessJobCommand,
     listener: (report: LabProcessReport) => void,
-    { isAssistant = false, isPreparation = false }: JobRole = {},
+    { isAssistant = false, isPreparation = false, isBackground = false }: JobRole = {},
   ) {
     this.run = command.run
     this.kind = command.type
@@ -79,6 +93,7 @@ export class LabProcessJob {
     this.isAssistant =
       isAssistant || (command.type === 'judge' && command.spec.assists !== undefined)
     this.isPreparation = isPreparation
+    this.isBackground = isBackground
     const subject = command.type === 'describe' ? command : command.spec
     this.lab = ('lab' in subject ? subject : subject.base).lab.id
     this.#listener = listener

@@ -7,7 +7,8 @@ import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from '../../model/protocol/sweep-types.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { mergeSweepResults } from '../sweep/merge-sweep-results.ts'
-import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
+import type { LabProcessJobHandle } from './lab-process-job.ts'
+import type { Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes concurrently. The result does not depend on their number,

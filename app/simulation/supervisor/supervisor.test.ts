@@ -673,6 +673,78 @@ describe('stopping jobs', () => {
   })
 })
 
+describe('background runs', () => {
+  const stopped = { truncated: true, error: { code: 'stopped', message: 'Stopped.' } } as const
+  const rows = (run: number) => ({ type: 'trace', run, from: 0, rows: 1 }) as LabProcessReport
+
+  function startWarm() {
+    const parts = setUp()
+    const first = parts.processes[0]!
+    first.report({ type: 'ready' })
+    const reports: LabProcessReport[] = []
+    const start = (run = spec) =>
+      parts.supervisor.run(run, (report) => reports.push(report), { isBackground: true })
+    const listSent = () => first.sent.map(({ type, run }) => `${type} ${run}`)
+    return { ...parts, first, reports, start, listSent }
+  }
+
+  test('leaves its process to the user’s run, and then reports only its second attempt', () => {
+    const { clock, processes, supervisor, first, reports, start, listSent } = startWarm()
+    start()
+    first.report(progress(1, 'running'))
+    first.report(rows(1))
+    supervisor.run(spec)
+    first.report(done(1, stopped))
+    clock.pass(1_000)
+    expect(listSent()).toEqual(['run 1', 'stop 1', 'run 2'])
+    first.report(done(2))
+    clock.pass(50)
+    first.report(rows(3))
+    first.report(done(3))
+    expect(reports).toEqual([progress(1, 'running'), rows(1), done(1)])
+    expect(processes).toHaveLength(1)
+  })
+
+  test('takes turns with another one, but a recording goes first', () => {
+    const { clock, first, start, listSent } = startWarm()
+    start()
+    first.report(progress(1, 'running'))
+    start()
+    clock.pass(500)
+    expect(listSent()).toEqual(['run 1'])
+    start({ ...spec, steps: { kind: 'flow' } })
+    first.report(done(1, stopped))
+    expect(listSent()).toEqual(['run 1', 'stop 1', 'run 3'])
+  })
+
+  test('is not displaced by a preparation', async () => {
+    const { supervisor, start, listSent } = startWarm()
+    start()
+    await supervisor.run(spec, undefined, { isPreparation: true }).done
+    expect(listSent()).toEqual(['run 1'])
+  })
+
+  test('gets its own process if the user’s run takes long', () => {
+    const { clock, processes, supervisor, start } = startWarm()
+    supervisor.run(spec)
+    const { id } = start()
+    clock.pass(3_100)
+    processes[1]!.report({ type: 'ready' })
+    expect(processes[1]!.sent).toMatchObject([{ type: 'run', run: id }])
+  })
+
+  test.each(['stop', 'close'])('ends at %s while it waits', async (action) => {
+    const { clock, supervisor, start, listSent } = startWarm()
+    supervisor.run(spec)
+    const job = start()
+    if (action === 'stop') job.stop()
+    else supervisor.close()
+    clock.pass(50)
+    expect((await job.done).result.error?.code).toBe('stopped')
+    expect(listSent()).toEqual(['run 1'])
+  })
+})
+
 describe('preparing runs', () => {
   const other = { ...spec, lab: { id: 'saga', files: {} } }
 

@@ -23,6 +23,7 @@ import {
   createUserStoppedProblem,
   createWatchdogProblem,
 } from './aborted-job-reports.ts'
+import { runInBackground } from './background-run.ts'
 import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
 import {
   didJobEndCleanly,
@@ -31,6 +32,7 @@ import {
   type JobRole,
   LabProcessJob,
   type LabProcessJobCommand,
+  type LabProcessJobHandle,
 } from './lab-process-job.ts'
 import { gradeInParallel } from './parallel-grading.ts'
 import { createSqlErrorResult, SqlQueryRouter } from './sql-query-router.ts'
@@ -89,16 +91,6 @@ export interface SupervisorOptions {
   readonly idleMs?: number
   /** Returns the reports of an identical run, which are then delivered without a process. */
   readonly findRecordedRun?: ((spec: RunSpec) => RecordedRun | null) | null
-}
-
-/** A running job. `done` always resolves and never rejects. */
-export interface LabProcessJobHandle<T> {
-  readonly id: number
-  /** Asks the job to stop, and kills its process if it does not. */
-  stop(): void
-  /** Passes a command to a live run. */
-  send?(command: LiveCommand): void
-  readonly done: Promise<T>
 }
 
 /** Runs labs in separate processes. */
@@ -191,6 +183,7 @@ class ProcessSupervisor implements Supervisor {
       this.#closed || spec.steps || spec.live
         ? null
         : (options.recorded ?? this.#options.findRecordedRun?.(spec))
+    if (!recorded && options.isBackground) return this.#executeInBackground(spec, listener)
     if (!recorded) return this.#execute(spec, listener, options)
     const run = this.#nextRun++
     const done = Promise.resolve().then(() => {
@@ -209,6 +202,23 @@ class ProcessSupervisor implements Supervisor {
     this.#lastRunSpec = spec
     this.#restartIdleTimer()
     return { id: run, stop: () => {}, done }
+  }
+
+  #executeInBackground(
+    spec: RunSpec,
+    listener: (report: LabProcessReport) => void,
+  ): LabProcessJobHandle<RunDoneReport> {
+    return runInBackground(
+      {
+        clock: this.#options.clock,
+        listJobs: () => this.#listJobs(),
+        isClosed: () => this.#closed,
+        nextId: () => this.#nextRun++,
+        start: (run, onReport, role) => this.#submit({ type: 'run', run, spec }, onReport, role),
+      },
+      spec,
+      listener,
+    )
   }
 
   #execute(
@@ -310,7 +320,9 @@ class ProcessSupervisor implements Supervisor {
     role: JobRole = {},
   ): LabProcessJobHandle<FinalJobReport> {
     const job = new LabProcessJob(command, listener, role)
-    const isUnwanted = job.isPreparation && this.#listJobs().some((other) => !other.isPreparation)
+    const isNeeded = ({ isPreparation, isBackground }: LabProcessJob) =>
+      isBackground || !isPreparation
+    const isUnwanted = !isNeeded(job) && this.#listJobs().some(isNeeded)
     // Windows can still send requests while the app is closing.
     if (this.#closed || isUnwanted) {
       job.abandon(createUserStoppedProblem(job.kind, null), this.#options.clock.now())
@@ -498,11 +510,12 @@ class ProcessSupervisor implements Supervisor {
     ).length
     const targetCount = Math.max(this.#options.keep, this.#options.spares)
     if (!clean || slot.memoryMb > this.#options.reuseBelowMb) this.#retire(slot)
-    else if (idle > targetCount) this.#remove(slot)
     else {
       // The last entry of the set is used next.
       this.#slots.delete(slot)
       this.#slots.add(slot)
+      const unused = [...this.#slots].find((other) => isIdle(other) && !other.isUsed)
+      if (idle > targetCount) this.#remove(unused ?? slot)
     }
     this.#scheduleSpares()
   }

@@ -3,8 +3,9 @@ import type { SweepDoneReport, SweepResult, SweepSpec } from '../../model/protoc
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
 import { mergeSweepResults } from '../sweep/merge-sweep-results.ts'
 import { createAbortedRaceTests, selectRaceCandidates } from '../sweep/race-candidates.ts'
+import type { LabProcessJobHandle } from './lab-process-job.ts'
 import { runParallelSweep } from './parallel-sweep.ts'
-import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
+import type { Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes. One process then runs the race tests and shrinks the example

@@ -47,7 +47,8 @@ const trialRuns = new RunStore({ client: getRpcClient, frames: taskScheduler })
 /** Returns null if the run was stopped. */
 async function listProblems(request: RunRequest): Promise<TrialProblem[] | null> {
   trialRuns.clear()
-  const outcome = await trialRuns.start({ ...request, history: false }).ended
+  const outcome = await trialRuns.start({ ...request, history: false }, { isBackground: true })
+    .ended
   if (outcome.status === 'superseded') return null
   const { checks, error } =
     outcome.status === 'finished' ? outcome.result : { checks: [], error: outcome.problem }

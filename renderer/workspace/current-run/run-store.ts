@@ -49,6 +49,8 @@ import {
 const budgetMs = 6
 const changesPerSlice = 2_000
 
+type RunUrgency = Pick<ApiParams<'startRun'>, 'isBackground'>
+
 export class RunStore extends RunCursorNavigator {
   readonly #ports: RunStoreDependencies
   readonly store: Store<RunState> = createStore(createEmptyRunState())
@@ -87,7 +89,7 @@ export class RunStore extends RunCursorNavigator {
    * Stops the current run and starts a new one. The old run stays displayed until the new one has
    * rows. Errors are reported in the state and in the outcome.
    */
-  start(spec: ApiParams<'startRun'>): RunHandle {
+  start(spec: ApiParams<'startRun'>, urgency: RunUrgency = {}): RunHandle {
     this.pause()
     const previousRun = findLastFinishedState(this.state, spec.lab, this.#previousRun)
     this.#abandonRun()
@@ -99,7 +101,7 @@ export class RunStore extends RunCursorNavigator {
       this.#awaited = { spec, resolve }
     })
     this.store.set(reduceRunRequested(this.state, spec))
-    return { started: this.#requestInTurn(spec), ended }
+    return { started: this.#requestInTurn(spec, urgency), ended }
   }
 
   #settle(outcome: RunOutcome | null): void {
@@ -108,19 +110,19 @@ export class RunStore extends RunCursorNavigator {
     this.#awaited = null
   }
 
-  async #requestInTurn(spec: ApiParams<'startRun'>): Promise<void> {
+  async #requestInTurn(spec: ApiParams<'startRun'>, urgency: RunUrgency): Promise<void> {
     // An earlier run can be stopped only once it has an ID, and this one can then use its process.
     while (this.#pendingStart !== null) await this.#pendingStart
     if (this.state.spec !== spec) return
-    this.#pendingStart = this.#requestRun(spec).finally(() => {
+    this.#pendingStart = this.#requestRun(spec, urgency).finally(() => {
       this.#pendingStart = null
     })
     await this.#pendingStart
   }
 
-  async #requestRun(spec: ApiParams<'startRun'>): Promise<void> {
+  async #requestRun(spec: ApiParams<'startRun'>, urgency: RunUrgency): Promise<void> {
     try {
-      const { run } = await this.#ports.client().startRun(spec)
+      const { run } = await this.#ports.client().startRun({ ...spec, ...urgency })
       // If a later start has superseded this one, this run is stopped.
       if (this.state.spec !== spec) void this.#stopRunById(run)
       else this.store.set({ run, phase: 'running' })

@@ -17,7 +17,7 @@ let pending: { key: string; record: Promise<RunRecord | null> } | null = null
 
 /**
  * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
- * request supersedes it. The error of an optional run is not shown.
+ * request supersedes it. An optional run gives way to others, and its error is not shown.
  */
 export function getOrExecuteRun(
   spec: ApiParams<'startRun'>,
@@ -46,7 +46,7 @@ async function executeRun(
   spec: ApiParams<'startRun'>,
   isOptional: boolean,
 ): Promise<RunRecord | null> {
-  const outcome = await backgroundRunStore.start(spec).ended
+  const outcome = await backgroundRunStore.start(spec, { isBackground: isOptional }).ended
   if (outcome.status === 'superseded') return null
   const { problem } = outcome.status === 'finished' ? outcome.run : outcome
   if (isOptional && problem && problem.code !== 'uncaught') return null

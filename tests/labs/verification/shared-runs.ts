@@ -1,9 +1,7 @@
 /** Lets the checks of one lab share the runs of its shipped code. */
 import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
-import type {
-  LabProcessJobHandle,
-  Supervisor,
-} from '../../../app/simulation/supervisor/supervisor.ts'
+import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
+import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
 
 type Report = Parameters<NonNullable<Parameters<Supervisor['run']>[1]>>[0]
 
