@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
@@ -88,7 +89,9 @@ export function createExerciseHandlers(
       // Solve requests the solution when it opens an exercise, so a submission is likely to follow.
       if (described.editable && !workspace.lab.own && !process.env.ORRERY_COLD) {
         const code = buildAnswerCode(shipped.files, described, solution.edits)
-        supervisor.prepareGrading({ lab: shipped, exercise, code })
+        // Only two processes are kept after a job.
+        const processes = Math.min(2, availableParallelism())
+        supervisor.prepareGrading({ lab: shipped, exercise, code, processes })
       }
       return { changes, answer: solution.answer }
     },

@@ -830,6 +830,27 @@ describe('grading', () => {
     expect(assistant!.sent.at(-1)).toEqual({ type: 'stop', run: 2 })
   })
 
+  test('prepares an assistant too, and grades where the reference has run', () => {
+    const { clock, processes, supervisor } = setUp()
+    const first = processes[0]!
+    first.report({ type: 'ready' })
+    supervisor.prepareGrading(submission)
+    clock.pass(2_000)
+    for (const done of [1, 2]) {
+      clock.pass(100)
+      first.report({ type: 'sweep-progress', run: 1, done, total: 40, violations: 0 })
+    }
+    const second = processes[1]!
+    second.report({ type: 'ready' })
+    expect(second.sent).toMatchObject([{ spec: { isPreparation: true, assists: { of: 1 } } }])
+    const { id } = supervisor.grade(submission)
+    const verdict = { error: { code: 'stopped' } }
+    second.report({ type: 'judged', run: 2, verdict } as LabProcessReport)
+    first.report({ type: 'judged', run: 1, verdict } as LabProcessReport)
+    expect(first.sent.at(-1)).toMatchObject({ type: 'judge', run: id })
+    expect(processes.map(({ killed }) => killed)).toEqual([false, false])
+  })
+
   test('stops the preparation of an exercise when its submission arrives', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })

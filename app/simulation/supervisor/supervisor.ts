@@ -117,7 +117,8 @@ export interface Supervisor {
   prepare(spec: RunSpec): void
   /**
    * Executes the trials of an exercise's reference solution after a short delay, so that a later
-   * submission needs only its own runs. Like `prepare`, it gives way to every job.
+   * submission needs only its own runs. If `processes` allows it, a long exercise also leaves a
+   * second process ready to assist. Like `prepare`, it gives way to every job.
    */
   prepareGrading(solution: ExerciseSubmission): void
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
@@ -255,10 +256,11 @@ class ProcessSupervisor implements Supervisor {
     spec: ExerciseSubmission,
     listener: (report: LabProcessReport) => void = () => {},
   ): LabProcessJobHandle<GradingDoneReport> {
+    const role = { isPreparation: spec.isPreparation === true }
     return gradeInParallel(
       {
         start: (part, onReport) =>
-          this.#submit({ type: 'judge', run: this.#nextRun++, spec: part }, onReport),
+          this.#submit({ type: 'judge', run: this.#nextRun++, spec: part }, onReport, role),
         share: (result) =>
           [...this.#slots].find(({ job }) => job?.run === result.run)?.process.send(result),
         hasSpare: this.#options.spares > 0,
@@ -290,8 +292,7 @@ class ProcessSupervisor implements Supervisor {
     this.#cancelPreparationTimer()
     if (this.#closed) return
     this.#cancelPreparationTimer = this.#options.clock.after(prepareGradingAfterMs, () => {
-      if (this.#isBusy()) return
-      this.#submit({ type: 'judge', run: this.#nextRun++, spec }, () => {}, { isPreparation: true })
+      if (!this.#isBusy()) this.grade(spec)
     })
   }
 
@@ -329,7 +330,8 @@ class ProcessSupervisor implements Supervisor {
       return { id: job.run, stop: () => {}, done: job.done }
     }
     this.#cancelPreparationTimer()
-    this.#assignOrWait(job)
+    if (job.isPreparation && job.isAssistant) this.#assign(job)
+    else this.#assignOrWait(job)
     this.#cancelIdleTimer()
     void job.done.then(() => this.#restartIdleTimer())
     const send = (live: LiveCommand): void =>
@@ -354,7 +356,9 @@ class ProcessSupervisor implements Supervisor {
     const assign = () => this.#assignWaiting(job)
     // A preparation stops sooner than a new process starts, and it never needs a second one.
     const takesTurn = job.isPreparation || this.#findIdleSlot() === undefined
-    const awaited = useful ?? this.#listJobs().find((other) => takesTurn && other.isPreparation)
+    const awaited =
+      useful ??
+      this.#listJobs().find((other) => takesTurn && other.isPreparation && !other.isAssistant)
     this.#waiting.add(job)
     if (awaited !== undefined && this.#waiting.size === 1) void awaited.done.then(assign)
     else if (stopping.length >= this.#waiting.size) this.#options.clock.after(handOverMs, assign)
@@ -413,7 +417,7 @@ class ProcessSupervisor implements Supervisor {
   }
 
   #assign(job: LabProcessJob): void {
-    if (job.isPreparation) this.#trimIdleProcesses(job.lab)
+    if (job.isPreparation && !job.isAssistant) this.#trimIdleProcesses(job.lab)
     const slot = this.#findIdleSlot(job.setupKey) ?? this.#addSlot()
     slot.job = job
     if (slot.ready) this.#begin(slot, job)
@@ -487,7 +491,11 @@ class ProcessSupervisor implements Supervisor {
         slot.setupKeys = [...new Set([job.setupKey, ...slot.setupKeys])].slice(0, maxSetupKeys)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
-      this.#assignWaiting([...this.#waiting][0])
+      const [next] = this.#waiting
+      // An assistant stops together with the process that holds the reference's results.
+      const awaitsOther =
+        job.isAssistant && this.#listJobs().some(({ stopping }) => stopping !== null)
+      if (!awaitsOther) this.#assignWaiting(next)
       return
     }
     if (report.type === 'alive' && report.at !== null && report.at.run !== job.run) return
