@@ -2,7 +2,10 @@
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { Headers as SimulatedHeaders } from '../../app/simulation/runtime/globals/headers.ts'
-import { urlPartNames } from '../../app/simulation/runtime/globals/host-functions.ts'
+import {
+  type HostFunctions,
+  urlPartNames,
+} from '../../app/simulation/runtime/globals/host-functions.ts'
 import { createUrlClass } from '../../app/simulation/runtime/globals/url.ts'
 import { nodeHostFunctions } from '../../workers/simulation/host-functions.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -11,9 +14,9 @@ import { runHttpLab } from './run-http-lab.ts'
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
-const join = (...pieces) =>
+const join = (...pieces: string[]) =>
   fc.array(fc.constantFrom(...pieces), { maxLength: 4 }).map((it) => it.join(''))
-const attempt = (read) => {
+const attempt = (read: () => unknown) => {
   try {
     return read()
   } catch {
@@ -22,14 +25,15 @@ const attempt = (read) => {
 }
 
 test('a URL has the parts that it has in Node.js', () => {
-  const SimulatedUrl = createUrlClass(nodeHostFunctions)
+  const SimulatedUrl = createUrlClass(nodeHostFunctions as HostFunctions) as typeof URL
   const url = fc.tuple(
     join('a', 'xn--', '-', '0x', '7', 'B', '.'),
     fc.constantFrom('', '', ':80', ':080', ':443', ':3000', ':99999'),
     join('/', '/', 'a', '_', '..', ' '),
     join('?', 'a', '=', '&', '#', "'"),
   )
-  const read = (Class, text) => attempt(() => urlPartNames.map((name) => new Class(text)[name]))
+  const read = (Class: typeof URL, text: string) =>
+    attempt(() => urlPartNames.map((name) => new Class(text)[name]))
   fc.assert(
     fc.property(url, ([host, port, path, query]) => {
       const text = `http://${host}${port}/${path}${query}`
@@ -42,11 +46,10 @@ test('a URL has the parts that it has in Node.js', () => {
 test('a copy of headers has the entries that it has in Node.js', () => {
   const name = fc.constantFrom('a', 'B', 'b', 'cookie', 'Set-Cookie', 'x y')
   const pairs = fc.array(fc.tuple(name, join('v', ' ', '\t', 'é', ',')), { maxLength: 5 })
-  const read = (Class, init) => attempt(() => [...new Class([...new Class(init)])])
   fc.assert(
     fc.property(pairs, (init) => {
       const copied = attempt(() => [...new SimulatedHeaders(new SimulatedHeaders(init))])
-      expect(copied).toEqual(read(Headers, init))
+      expect(copied).toEqual(attempt(() => [...new Headers([...new Headers(init)])]))
     }),
     { seed: 1, numRuns: 500 },
   )

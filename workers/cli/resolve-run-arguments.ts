@@ -25,7 +25,8 @@ import {
   type StartingCode,
 } from '../../app/simulation/exercise/exercise-files.ts'
 import { findExercise } from '../../app/simulation/exercise/exercise-task.ts'
-import type { LabProcessJobHandle, Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import type { LabProcessJobHandle } from '../../app/simulation/supervisor/lab-process-job.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import type { RunArgs } from './args/parsed-command-types.ts'
 import { UsageError } from './args/usage-error.ts'
 import { resolveSourcePath } from './lab-folder/source-paths.ts'

@@ -42,16 +42,18 @@ const describeSession = `select current_user, current_setting('search_path') as 
   current_setting('application_name') as name, now()::text`
 
 /** Returns what the sessions observe, and the SQL that the database receives. */
-function runSessions(seed, firstSql) {
+function runSessions(seed: number, firstSql: string) {
   scheduler.restart(database, state)
   let sent = ''
-  const sessions = ['order#1', 'order#2', 'cart#1'].map((it) => new DbSession(it.split('#')[0], it))
+  const sessions = ['order#1', 'order#2', 'cart#1'].map(
+    (it) => new DbSession(it.split('#')[0]!, it),
+  )
   let random = seed
-  const pick = (items) => {
+  const pick = <T>(items: readonly T[]): T => {
     random = (random * 48_271) % 2_147_483_647
-    return items[random % items.length]
+    return items[random % items.length]!
   }
-  scheduler.query(sessions[0], firstSql)
+  scheduler.query(sessions[0]!, firstSql)
   for (const session of sessions) scheduler.query(session, 'set statement_timeout = 5000')
   database.port.watch = (_timeUs, bytes) => {
     sent += Buffer.from(bytes).toString('latin1')
