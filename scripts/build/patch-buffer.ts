@@ -57,7 +57,7 @@ BufferArray.prototype.constructor = Buffer
 Buffer.prototype = BufferArray.prototype
 `
 
-/** Changing the prototype of each new array is slow, so they come from a subclass, as in Node.js. */
+/** As in Node.js, buffers come from a subclass, because changing each prototype is slow. */
 function createBuffersFromSubclass(source: string): string {
   if (source.match(/buf = new Uint8Array/g)?.length !== 4)
     throw new Error('Cannot patch the buffer package: expected 4 places that create a buffer.')

@@ -36,7 +36,11 @@ function omitInputs({ faults = [], ...settings }: RunSpec): RunSpec {
   }
 }
 
-function keepRun(spec: RunSpec, session: RunSession, outcome: FinishedRunOutcome): RunWithoutInputs {
+function keepRun(
+  spec: RunSpec,
+  session: RunSession,
+  outcome: FinishedRunOutcome,
+): RunWithoutInputs {
   const run = { checks: structuredClone(outcome.checks), faults: listFaultTimes(session.reader()) }
   knownRuns.unshift({ spec, run })
   knownRuns.splice(maxKnownRuns)
@@ -44,7 +48,11 @@ function keepRun(spec: RunSpec, session: RunSession, outcome: FinishedRunOutcome
 }
 
 /** Keeps the result of a displayed run that has no inputs, which the next Send is compared with. */
-export function keepDisplayedRun(spec: RunSpec, session: RunSession, outcome: FinishedRunOutcome): void {
+export function keepDisplayedRun(
+  spec: RunSpec,
+  session: RunSession,
+  outcome: FinishedRunOutcome,
+): void {
   const { history, faults = [] } = spec
   if (history && faults.every(isInjectedFault) && getRunAbortProblem(outcome) === null)
     keepRun(omitInputs(spec), session, outcome)

@@ -55,7 +55,7 @@ export function runInBackground(
   const tryToStart = (sinceMs: number): void => {
     const jobs = listJobs()
     const foreground = jobs.filter(({ isPreparation }) => !isPreparation)
-    // The user may be waiting for a recording, so it displaces other background runs, but only once.
+    // The user may be waiting for a recording, so its first attempt displaces other runs.
     const goesFirst = spec.steps !== undefined && attempts === 0
     const mustWait =
       foreground.length > 0

@@ -5,7 +5,7 @@ import type { PostgresModule } from './pglite-types.ts'
 const nameBytes = 64
 const decoder = new TextDecoder()
 
-/** `name` must be ASCII. A number is in the setting's base unit. Returns null for an unknown name. */
+/** `name` must be ASCII. A number is in its base unit. Returns null for an unknown name. */
 export function readPostgresSetting(module: PostgresModule, name: string): string | null {
   if (name.length >= nameBytes) return null
   const stack = module.stackSave()
