@@ -73,6 +73,10 @@ test('a learner investigates an incident, repairs it, and reads the debrief', as
     const debrief = page.getByRole('region', { name: 'Debrief' })
     await expect(debrief).toContainText('GitHub, May 16, 2021')
     await expect(debrief.getByRole('link')).toHaveAttribute('href', /^https:\/\/github\.blog\//)
+    await expect(page.getByRole('link', { name: 'Next incident' })).toHaveAttribute(
+      'href',
+      /exercise=(?!orders-stop-shipping)/,
+    )
   })
 
   await test.step('the answer can be handed in', async () => {
@@ -101,4 +105,11 @@ test('a learner investigates an incident, repairs it, and reads the debrief', as
     await page.getByRole('button', { name: /Coordinate several databases/ }).click()
     await expect(page.getByRole('region', { name: 'Optional incidents' })).toContainText(symptom)
   })
+})
+
+test("an incident's charts do not mark the fault that triggers it", async ({ orrery }) => {
+  const page = await orrery.open('#load-balancer?exercise=sudden-errors')
+  await expect(page.locator('[data-chart]').first()).toContainText('failed', { timeout: 60_000 })
+  await expect(page.getByText(/^Failed check/).first()).toBeVisible()
+  await expect(page.locator('.chart-faults *')).toHaveCount(0)
 })

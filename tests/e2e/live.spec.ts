@@ -1,7 +1,7 @@
 /** The window follows a live run, and then steps through it. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { runShell } from '../live/run-shell.ts'
+import { python, runShell } from '../live/run-shell.ts'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
@@ -35,6 +35,24 @@ test('an order from a terminal appears live, and again in Trace', async ({ orrer
   await expect(page.getByRole('region', { name: 'Trace' })).toContainText('POST /orders mine-1')
   await expect(panes.bar).toContainText('No check failed')
   expect(await runShell(command)).toContain('Failed to connect')
+})
+
+test('the map shows a queue that an outside client declares', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox?variant=pattern&layout=explore')
+  await page.getByRole('button', { name: 'Go live' }).click()
+  const map = page.locator('.live-screen .map-place')
+  await page.locator('.live-command pre').first().waitFor()
+  await page.getByRole('button', { name: 'Map', exact: true }).click()
+  await expect(map).toContainText('topic exchange')
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.getByRole('button', { name: /^Copy: Connect your own consumer/ }).click()
+  const url = await page.evaluate(() => navigator.clipboard.readText())
+  const program = `import pika
+channel = pika.BlockingConnection(pika.URLParameters("${url}")).channel()
+channel.queue_declare("my-audit", durable=True)
+channel.queue_bind("my-audit", "orders", "#")`
+  expect(await runShell(python, program)).toBe('')
+  await expect(map).toContainText('my-audit')
 })
 
 test('repeated reads share a row, and quitting saves the recording', async ({ orrery }) => {

@@ -49,6 +49,37 @@ test('inputs are answered, saved, and sent again after an edit', async ({ orrery
   await expect(inputs).toHaveCount(0)
 })
 
+test('after a Send, the playhead follows the retries, and the SQL console is current', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#dead-letter-queue?variant=pattern&layout=explore')
+  const panes = new AppPageObject(page)
+  const form = page.getByRole('form', { name: 'Input' })
+  const query = page.locator('.sql textarea')
+  await panes.run()
+  await panes.show('Data')
+  await page.getByRole('button', { name: /SQL/ }).first().click()
+  await query.fill(
+    "select count(*) || ' of mine' as found from events e where e::text like '%mine-1%'",
+  )
+  await page.getByRole('button', { name: 'Run query' }).click()
+  await expect(page.locator('.sql')).toContainText('0 of mine')
+
+  await panes.show('Code')
+  await page.getByRole('tab', { name: 'Send' }).click()
+  await form.getByRole('combobox', { name: 'Recipient' }).click()
+  await page.getByRole('option', { name: 'broker', exact: true }).click()
+  await form.getByRole('textbox').first().fill('orders')
+  await form.getByRole('textbox', { name: 'Message ID' }).fill('mine-1')
+  await form.getByRole('textbox', { name: 'Body' }).fill('{"id":"mine-1","postalCode":"bad"}')
+  await form.getByRole('textbox', { name: 'Send at (ms)' }).fill('100')
+  await form.getByRole('button', { name: 'Send', exact: true }).click()
+  await panes.show('Data')
+  // Five attempts take a little more than a second.
+  await expect(page.getByRole('toolbar', { name: 'Time' })).toContainText(/1\.1\d* s/)
+  await expect(page.locator('.sql')).toContainText(/[1-9]\d* of mine/)
+})
+
 test('the result of a suggested edit ignores inputs', async ({ orrery }) => {
   const page = await orrery.open('#idempotency', { viewport: { width: 1440, height: 900 } })
   const { bar, note } = new AppPageObject(page)
