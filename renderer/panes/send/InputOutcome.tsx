@@ -16,6 +16,7 @@ import {
 } from '../../workspace/inputs/send-input.ts'
 import { sendStore } from '../../workspace/inputs/send-store.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
+import { stopCurrentRun } from '../../workspace/run-settings/start-and-stop-run.ts'
 import { openInTrace, useStepping } from '../../workspace/stepping/stepping-store.ts'
 import { listInputEffects } from './list-effects.ts'
 
@@ -37,9 +38,14 @@ export function InputOutcome({ id }: { id: string }) {
   const result = findInputResult(id)
   if (isRunning)
     return (
-      <p className="dim" role="status">
-        {t('send.running')}
-      </p>
+      <div className="send-row">
+        <span className="dim" role="status">
+          {t('send.running')}
+        </span>
+        <Button weight="quiet" onClick={stopCurrentRun}>
+          {t('own.cancel')}
+        </Button>
+      </div>
     )
   if (refusal && !isOutdated)
     return (
