@@ -324,7 +324,7 @@ export default [
     level: 'warm-up',
     section: 'how-it-works',
     title: 'Stop offering products for free',
-    task: 'This gateway never fails a page, but some customers see a price of $0.00. Fix `loadPage`.',
+    task: 'This gateway never fails a page, but some customers see a price of $0.00. Fix `loadPage`. If a call fails, `.catch(() => value)` discards the error and returns `value` instead.',
     checklist: [
       {
         text: 'A page has its real price, or it fails.',
