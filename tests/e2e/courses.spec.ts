@@ -69,3 +69,20 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await page.keyboard.press('j')
   await expect(note).toContainText('Why requirements matter')
 })
+
+test('keeps an answer if the learner leaves before it is evaluated', async ({ orrery }) => {
+  const chapter = '#/courses/large-scale-systems/apis'
+  const page = await orrery.open(chapter)
+  const option = page.getByRole('button', { name: 'Not at any time' })
+  // The question's lab is not open yet, and the page changes before it can load.
+  await option.evaluate((button: HTMLElement) => {
+    button.click()
+    location.assign('#/')
+  })
+  await expect(page.locator('.course-note')).toHaveCount(0)
+  await orrery.quit()
+
+  const reopened = await orrery.open(`${chapter}?section=asynchronous-operations`)
+  const question = reopened.locator('.course-note.current .question.judged')
+  await expect(question.getByRole('status')).toContainText('Correct', { timeout: 60_000 })
+})

@@ -13,7 +13,12 @@ import { backgroundRunStore } from '../../workspace/run-history/background-runs.
 import { answerQuestion } from './answer-question.ts'
 import { type LessonContext, MarkdownBlocks, StaticPredictionQuestion } from './MarkdownBlocks.tsx'
 import { MarkedOptions, Measurement, type PredictionResult, Verdict } from './PredictionResult.tsx'
-import { getQuestionKey, type PredictionAnswer, predictionAnswerStore } from './quiz-answers.ts'
+import {
+  getQuestionKey,
+  type PredictionAnswer,
+  predictionAnswerStore,
+  recordPredictionAnswer,
+} from './quiz-answers.ts'
 import { resetQuestion, showOpenQuestion } from './reading-position.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
 import './prediction.css'
@@ -61,7 +66,11 @@ function InteractiveQuestion({
   const box = useRef<HTMLElement>(null)
   const choose = async (chosen: string | null) => {
     if (isDeciding) return
-    if (openLab) await openLab()
+    if (openLab) {
+      // The lab never opens if the user leaves in the meantime, so the answer is saved first.
+      recordPredictionAnswer(lab.id, question, { chosen, verdict: null }, { isWaiting: true })
+      await openLab()
+    }
     void answerQuestion(question, chosen, target, lab)
     // The buttons are about to be removed, which would lose the focus.
     box.current?.focus({ preventScroll: true })
@@ -154,5 +163,6 @@ export function useIsEvaluatingAnswer(keys: readonly string[]): boolean {
     ({ phase }) => phase === 'starting' || phase === 'running',
   )
   const isPlaying = useRun(({ cover }) => cover?.isRevealing === true)
-  return isLast && ((isRunning && !hasVerdict) || isPlaying)
+  const isWaiting = useStore(predictionAnswerStore, ({ waiting }) => waiting !== null)
+  return isLast && (isWaiting || (isRunning && !hasVerdict) || isPlaying)
 }

@@ -8,7 +8,11 @@ import { runStore } from '../../workspace/current-run/run-store.ts'
 import { isFlashcardOpen } from './flashcard-playback.ts'
 import { describeRunDifference, isExactLessonRun } from './match-lesson-run.ts'
 import { describePredictionEvidence } from './prediction-evidence.ts'
-import { isQuestionUnanswered, recordPredictionAnswer } from './quiz-answers.ts'
+import {
+  findUndecidedAnswer,
+  isQuestionUnanswered,
+  recordPredictionAnswer,
+} from './quiz-answers.ts'
 import { findUnanswered, markQuestionAsCurrent, readingPositionStore } from './reading-position.ts'
 import { playRunToPredictionAnswer, withLessonRunForAnswer } from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
@@ -23,6 +27,16 @@ export function showAnswer(question = findUnanswered(readingPositionStore.get().
   if (lab === null || question === undefined || !isQuestionUnanswered(lab.id, question)) return
   const target = findRunForQuestion(question, lab)
   if (target !== null) void answerQuestion(question, null, target, lab)
+}
+
+/** Evaluates an answer that has no verdict, because the user left before its run had finished. */
+export async function resumeAnswer(
+  question: ParsedPredictionQuestion,
+  lab: LabDescription,
+): Promise<void> {
+  const answer = findUndecidedAnswer(lab.id, question)
+  const target = findRunForQuestion(question, lab)
+  if (answer && target) await answerQuestion(question, answer.chosen, target, lab)
 }
 
 /** Executes the run if necessary and uses it to evaluate the answer. */

@@ -30,7 +30,9 @@ export const predictionAnswerStore = createStore<{
   answers: ReadonlyMap<string, PredictionAnswer | 'passed'>
   /** The most recently answered question. Its run may still be playing toward the result. */
   last: string | null
-}>({ answers: new Map(), last: null })
+  /** The question whose answer cannot be evaluated until its lab has opened. */
+  waiting: string | null
+}>({ answers: new Map(), last: null, waiting: null })
 
 /** Returns a key that is unique across labs. */
 export function getQuestionKey(lab: string, question: ParsedPredictionQuestion): string {
@@ -42,11 +44,13 @@ export function recordPredictionAnswer(
   lab: string,
   question: ParsedPredictionQuestion,
   answer: PredictionAnswer | 'passed' | null,
+  { isWaiting = false }: { isWaiting?: boolean } = {},
 ): void {
   const key = getQuestionKey(lab, question)
   predictionAnswerStore.set(({ answers }) => {
     const others = [...answers].filter(([other]) => other !== key)
-    return { answers: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
+    const updated = new Map(answer === null ? others : [...others, [key, answer]])
+    return { answers: updated, last: key, waiting: isWaiting ? key : null }
   })
   const saved = {
     lab,
@@ -60,6 +64,21 @@ export function recordPredictionAnswer(
 /** Returns true if the question has been neither answered nor skipped. */
 export function isQuestionUnanswered(lab: string, question: ParsedPredictionQuestion): boolean {
   return !predictionAnswerStore.get().answers.has(getQuestionKey(lab, question))
+}
+
+/** Returns the answer to a question if the user left before its run had decided it. */
+export function findUndecidedAnswer(
+  lab: string,
+  question: ParsedPredictionQuestion,
+): PredictionAnswer | undefined {
+  const answer = predictionAnswerStore.get().answers.get(getQuestionKey(lab, question))
+  return typeof answer === 'object' && answer.verdict === null ? answer : undefined
+}
+
+/** Notes that the lab of a question is no longer being opened. */
+export function stopWaitingForLab(lab: string, question: ParsedPredictionQuestion): void {
+  if (predictionAnswerStore.get().waiting === getQuestionKey(lab, question))
+    predictionAnswerStore.set({ waiting: null })
 }
 
 /** Loads the saved answers whenever a lab opens. Call this once. */

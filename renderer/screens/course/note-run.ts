@@ -9,7 +9,12 @@ import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { figureCueStore } from '../../panes/figure/figure-cue.ts'
-import { isQuestionUnanswered } from '../../panes/lesson/quiz-answers.ts'
+import { resumeAnswer } from '../../panes/lesson/answer-question.ts'
+import {
+  findUndecidedAnswer,
+  isQuestionUnanswered,
+  stopWaitingForLab,
+} from '../../panes/lesson/quiz-answers.ts'
 import { openLesson, showQuestion } from '../../panes/lesson/reading-position.ts'
 import { seekToLessonRunAnchor } from '../../panes/lesson/seek-to-lesson-event.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
@@ -62,6 +67,11 @@ export function useNoteRun(cue: NoteCue): boolean {
     }
   }, [lab])
 
+  useEffect(() => {
+    const { question } = note
+    if (lab && question && cue.onShown) return () => stopWaitingForLab(lab, question)
+  }, [cue])
+
   const [shown, setShown] = useState<NoteCue | null>(null)
   const isOpen = useStore(labStore, ({ contents }) => contents?.summary.description?.id === lab)
   useEffect(() => {
@@ -78,7 +88,10 @@ export function useNoteRun(cue: NoteCue): boolean {
       // The lesson's questions and sliders work in the note as they do in the lesson.
       openLesson(description, note.source?.blocks ?? [])
       const { question } = note
-      const isAsking = question && isQuestionUnanswered(description.id, question)
+      const isAsking =
+        question &&
+        (isQuestionUnanswered(description.id, question) ||
+          findUndecidedAnswer(description.id, question) !== undefined)
       if (isAsking && !cue.link) await showQuestion(question)
       else await seekToLessonRunAnchor({ eventLinks: [link] }, null, description, cue.link)
       if (!isWanted) return
@@ -96,6 +109,8 @@ export function useNoteRun(cue: NoteCue): boolean {
       setShown(cue)
       cue.onShown?.()
       if (cue.setsParameter) await applyNoteSlider(note)
+      // A question that has opened the note evaluates its own answer.
+      else if (question && !cue.link && !cue.onShown) await resumeAnswer(question, description)
     }
     show().catch(showError)
     return () => {
