@@ -72,7 +72,7 @@ test('every solution is done, whatever was written before it', async ({ orrery }
       await expect(page.locator('.result-headline')).toBeVisible()
       expect
         .soft(await page.locator('.edit-numbers').innerText(), address)
-        .not.toContain('Your code differs')
+        .not.toContain('With the suggested change')
     })
   }
 })
@@ -125,4 +125,28 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
   const reopened = await orrery.open(address, { viewport })
   await openExperiment(reopened, 'Why balance load', 'Write it')
   await new AppPageObject(reopened).expectCode(halfFix)
+})
+
+test('a forgotten await is not done, and an expected failure is explained', async ({ orrery }) => {
+  const address = '#/courses/large-scale-systems/architectural-patterns?section=cqrs'
+  const page = await orrery.open(address, { viewport })
+  const verdict = page.locator('.result-verdict')
+  const outcome = page.locator('.edit-outcome')
+  const runWith = async (code: string) => {
+    await page.keyboard.press('Shift+Home')
+    await page.keyboard.insertText(code)
+    await page.keyboard.press('ControlOrMeta+Enter')
+  }
+  await openExperiment(page, 'CQRS', 'Write it')
+
+  await runWith('recordEvent(client, order)')
+  await expect(verdict).toHaveText(/^Not done yet\. Line \d+ of reviews\.ts is missing an await/)
+  await expect(outcome.locator('.edit-numbers')).toBeAttached()
+  await expect(outcome.locator('.result-headline')).toHaveCount(0)
+
+  await runWith('await recordEvent(client, Number(order))')
+  await expect(verdict).toHaveText(/^Done/)
+  await expect(outcome.locator('.result-headline')).toBeVisible()
+  await expect(outcome).toContainText('With the suggested change: It takes')
+  await expect(outcome).toContainText('got status 404. This is expected')
 })

@@ -1,6 +1,7 @@
 /** Runs the editor's TypeScript service, with Monaco's compiler, on files in memory. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { compilerOptions } from '../../app/analysis/advice/compiler-options.ts'
+import { listForgottenAwaits } from '../../app/analysis/advice/forgotten-awaits.ts'
 import { listPackageSpecifiers, simulatedPackages } from '../../app/model/sdk/libraries.ts'
 import {
   findPartialSpecifier,
@@ -65,6 +66,47 @@ function createEditor() {
   }
   return { worker, state, open, check }
 }
+
+describe('forgotten awaits', () => {
+  const { worker, open } = createEditor()
+  const createFiles = (body: string) => ({
+    'lib/save.ts': 'export async function save(): Promise<void> {}',
+    'order.ts': `import { sleep } from 'orrery'; import pg from 'pg'; import { save } from './lib/save.ts'
+export async function run(pool: pg.Pool, retry: (work: () => unknown) => void) {
+${body}
+}`,
+  })
+  const listLines = async (attempt: string, given = ['', 'await save()']) => {
+    const found = await listForgottenAwaits(
+      createFiles(attempt),
+      given.map(createFiles),
+      (...args) => worker.findMissingAwaits(...args),
+    )
+    return found.map(({ file, line }) => `${file}:${line}`)
+  }
+
+  test.each([
+    'sleep(5000)',
+    'save()',
+    "pool.query('commit')",
+    'Array.of(1).forEach(async () => await save())',
+  ])('finds %s, whatever the editor contains', async (body) => {
+    open(createFiles('await save()')['order.ts'])
+    expect(await listLines(body)).toEqual(['order.ts:3'])
+  })
+
+  test.each(['await sleep(1)', 'void save()', 'save().catch(() => {})', 'retry(save())'])(
+    'does not report %s',
+    async (body) => expect(await listLines(body)).toEqual([]),
+  )
+
+  test('accepts only those that the starting or the suggested code has', async () => {
+    expect(await listLines('\nsave()', ['save()', ''])).toEqual([])
+    expect(await listLines('\nsave()', ['', 'save()'])).toEqual([])
+    expect(await listLines('save()\nsleep(1)', ['', 'save()'])).toEqual(['order.ts:4'])
+    expect(await listLines('save()\nsave()', ['save()', 'save()'])).toEqual(['order.ts:4'])
+  })
+})
 
 describe('packages', () => {
   const { worker, open, check } = createEditor()

@@ -136,6 +136,27 @@ stub: cancel: { url: ORDER_URL + '/cancel', next: 'rejected' },`,
   })
 })
 
+test('does not accept polling that is too frequent', { timeout: 120_000 }, async () => {
+  const lab = readLabFiles(labsFolder, 'async-api')
+  const note = readCourseChapters(labsFolder)
+    .flatMap(({ notes }) => notes)
+    .find(({ id }) => id === 'asynchronous-operations')!
+  await withLabSession(lab, async ({ supervisor, description }) => {
+    const charts = readLabCharts(labsFolder, lab.id)
+    const verifyNote = createNoteVerifier(supervisor, lab, description, charts)
+    const startWithPause = (pause: string) => {
+      const loop = `stub: if (isFinished(job)) return job\nstub: ${pause}\nstub: return waitForJob(accepted, deadline)`
+      return verifyNote({ ...note, panes: note.panes!.replace('stub: return job', loop) })
+    }
+    const hurried = await startWithPause('await sleep(500)')
+    expect(hurried.problems).toEqual([])
+    expect(hurried.found.join('\n')).toMatch(/Starting code .*: calls is/)
+    expect((await startWithPause('await sleep(5000)')).problems).toEqual([
+      expect.stringContaining('The starting code counts as done'),
+    ])
+  })
+})
+
 test('compares prepared inputs with their stated responses', { timeout: 120_000 }, async () => {
   const lab = readLabFiles(labsFolder, 'rpc-and-rest')
   const note = readCourseChapters(labsFolder)

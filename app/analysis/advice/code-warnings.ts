@@ -1,12 +1,12 @@
 /** Finds the mistakes that programmers of other languages commonly make in TypeScript. */
-import { CheckedFile } from './checked-file.ts'
+import { CheckedFile, type WarningRule } from './checked-file.ts'
 import { findMixedClocks } from './clock-warnings.ts'
 import { findTextualSort, findWrongCollectionAccess } from './collection-warnings.ts'
 import { findAssignmentInCondition } from './condition-warnings.ts'
 import { findForeignName } from './foreign-names.ts'
 import { findForeignSyntax } from './foreign-syntax.ts'
 import { findOmittedField } from './omitted-fields.ts'
-import { findAsyncCallback, findMissingAwait } from './promise-warnings.ts'
+import { findAsyncCallback, findMissingAwait, findPromiseAsCallback } from './promise-warnings.ts'
 import { findForeignQueryParameters, findQueryOutsideTransaction } from './query-warnings.ts'
 import type { SyntaxTree, TypeScriptApi, TypeScriptProgram } from './typescript-api.ts'
 
@@ -19,9 +19,12 @@ export interface CodeWarning {
   readonly message: string
 }
 
-const rules = [
-  findMissingAwait,
-  findAsyncCallback,
+/** The rules that find a promise that nothing waits for. */
+export const awaitRules: readonly WarningRule[] = [findMissingAwait, findAsyncCallback]
+
+const allRules = [
+  findPromiseAsCallback,
+  ...awaitRules,
   findAssignmentInCondition,
   findTextualSort,
   findWrongCollectionAccess,
@@ -36,12 +39,14 @@ export function listCodeWarnings(
   api: TypeScriptApi,
   program: TypeScriptProgram,
   file: string,
+  rules: readonly WarningRule[] = allRules,
 ): CodeWarning[] {
   const tree = program.getSourceFile(file)
   if (tree === undefined) return []
   // The types in a file that does not parse are unreliable.
   const [syntaxError] = program.getSyntacticDiagnostics(tree)
-  if (syntaxError !== undefined) return explainSyntaxError(file, tree, syntaxError.start)
+  if (syntaxError !== undefined)
+    return rules === allRules ? explainSyntaxError(file, tree, syntaxError.start) : []
   const checked = new CheckedFile(api, program.getTypeChecker(), tree)
   return checked.nodes.flatMap((node) => {
     const message = rules.map((rule) => rule(checked, node)).find(Boolean)

@@ -7,19 +7,29 @@ const isPromiseClass = ({ symbol }: CheckedType): boolean =>
 const isPromise = (type: CheckedType): boolean => (type.types ?? [type]).every(isPromiseClass)
 const canBePromise = (type: CheckedType): boolean => (type.types ?? [type]).some(isPromiseClass)
 
+function nameCall(call: SyntaxNode): string {
+  const callee = call.expression!.getText()
+  return /^[\w.#]+$/.test(callee) ? `\`${callee}(…)\`` : 'This call'
+}
+
+export const findPromiseAsCallback: WarningRule = (file, call) => {
+  if (!file.is(call, 'CallExpression', 'NewExpression')) return undefined
+  const value = findOutermostValue(file, call)
+  if (!expectsFunction(file, value) || !canBePromise(file.getType(call))) return undefined
+  return `${nameCall(call)} runs immediately and returns a promise, but a function is expected here. Put \`() =>\` before the call.`
+}
+
 export const findMissingAwait: WarningRule = (file, call) => {
   if (!file.is(call, 'CallExpression', 'NewExpression')) return undefined
   const value = findOutermostValue(file, call)
   const { parent } = value
   if (file.is(parent, 'AwaitExpression') || !canBePromise(file.getType(call))) return undefined
-  const callee = call.expression!.getText()
-  const name = /^[\w.#]+$/.test(callee) ? `\`${callee}(…)\`` : 'This call'
+  const name = nameCall(call)
   if (file.is(parent, 'ExpressionStatement')) {
     if (handlesRejection(file, call) || isDeliberatelyDetached(file, call)) return undefined
     return `${name} is not awaited, so the code continues before it finishes, and nothing catches its errors. Add \`await\`. If nothing depends on its success, you can add \`.catch(…)\` instead.`
   }
-  if (file.is(parent, 'CallExpression') && expectsFunction(file, value))
-    return `${name} runs immediately and returns a promise, but a function is expected here. Put \`() =>\` before the call.`
+  if (expectsFunction(file, value)) return undefined
   const variable = findAssignedVariable(file, value)
   const references = variable === undefined ? [] : file.listReferences(variable)
   const uses = [call, ...references].filter((use) => isPromise(file.getType(use)))
@@ -79,6 +89,7 @@ function isDeliberatelyDetached(file: CheckedFile, call: SyntaxNode): boolean {
 }
 
 function expectsFunction(file: CheckedFile, argument: SyntaxNode): boolean {
+  if (!file.is(argument.parent, 'CallExpression')) return false
   const expected = file.checker.getContextualType(argument)?.getNonNullableType()
   return expected !== undefined && expected.getCallSignatures().length > 0
 }

@@ -45,6 +45,15 @@ function groupFailures(trace: TraceReader): Map<string, FailedRequestGroup> {
   return groups
 }
 
+/** Lists the failures of `edited` that `other` has about as often, or more often. */
+export function listSharedRequestFailures(
+  other: TraceReader,
+  edited: TraceReader,
+): FailedRequestGroup[] {
+  const added = new Set(listNewRequestFailures(other, edited).map(({ firstRow }) => firstRow))
+  return [...groupFailures(edited).values()].filter(({ firstRow }) => !added.has(firstRow))
+}
+
 /** Lists the failures that are new or clearly more frequent in `edited`, largest group first. */
 export function listNewRequestFailures(
   original: TraceReader | undefined,

@@ -4,7 +4,8 @@
  *
  * The code is done if it passes the checks that the suggested code passes, causes each `expect`,
  * and adds no error and few failed requests. The `quantity` and each expected total must change at
- * least 80% as much as with the suggested code, or reach zero if that code does.
+ * least 80% as much as with the suggested code, or reach zero if that code does. The total
+ * that `limit` names must be at most 50% higher than with the suggested code.
  */
 import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
 import type { ChartRun } from '../../analysis/charts/chart-types.ts'
@@ -38,11 +39,12 @@ export type Shortfall =
   | { readonly kind: 'total'; readonly goal: ChangedTotal; readonly value: number | undefined }
   | { readonly kind: 'quantity'; readonly goal: Quantity; readonly value: number | undefined }
 
-type Goal = Pick<NoteSuggestion, 'expected' | 'quantity' | 'isCost'>
+type Goal = Pick<NoteSuggestion, 'expected' | 'quantity' | 'isCost' | 'limit'>
 
 /** Equivalent code shifts the random latencies, so it achieves only about the same change. */
 const minShareOfChange = 0.8
 const maxFailureGrowth = 1.25
+const maxLimitedGrowth = 1.5
 const programmingErrorPattern =
   /is not (defined|a function|iterable)|Cannot (read|access|destructure)/
 
@@ -50,6 +52,10 @@ const programmingErrorPattern =
 export const isRepair = (expected: readonly string[]): boolean =>
   !expected.some((name) => name.endsWith(' fails')) &&
   expected.some((name) => / (passes|(failed|timeouts|p50|p99) falls)$/.test(name))
+
+/** Code that fails can look fast or cheap, because it does not do its work. */
+export const invalidatesMeasurements = (shortfall: Shortfall): boolean =>
+  shortfall.kind === 'total' ? shortfall.goal.measure === 'failed' : shortfall.kind !== 'quantity'
 
 /** If the suggested code leaves no failure, the attempt must not leave any either. */
 function reaches({ before, after }: Omit<Quantity, 'unit'>, value: number | undefined): boolean {
@@ -95,9 +101,11 @@ export function listShortfalls(
   for (const total of goals) {
     const value = totals.find((other) => nameTotal(other) === nameTotal(total))?.after
     const isMissed = goal.expected.includes(nameChange(total)) && !reaches(total, value)
+    const exceedsLimit =
+      nameTotal(total) === goal.limit && (value ?? Infinity) > total.after * maxLimitedGrowth
     // Most checks also hold if the code rejects every request.
     const allowedFailures = Math.ceil(Math.max(total.before, total.after) * maxFailureGrowth)
-    if (isMissed || (total.measure === 'failed' && (value ?? 0) > allowedFailures))
+    if (isMissed || exceedsLimit || (total.measure === 'failed' && (value ?? 0) > allowedFailures))
       shortfalls.push({ kind: 'total', goal: total, value })
   }
   return [...shortfalls, ...listErrors(runs)]

@@ -31,6 +31,7 @@
  * - `try`, `-`, `+`, `in`: Optional. A suggested edit, and its file if that differs. `try` alone
  *   suggests the slider's value. Prefer that to replacing `knob(…)`, which checks and figures also
  *   read.
+ * - `limit`: A total, such as `calls`, that must not be much higher than with the suggested code.
  * - `result`, `expect`: The explanation that follows the edited run, and each change that it relies
  *   on, as `note --courses` prints it.
  * - `cost`: In the place of `quantity`, if the question asks what a fix costs. The learner's code
@@ -61,6 +62,8 @@ export interface NoteSuggestion {
   readonly result: string
   /** The changes that `result` relies on, as `nameChange` writes them. */
   readonly expected: readonly string[]
+  /** A total that the learner's code must keep low, as `nameTotal` writes it. */
+  readonly limit?: string | undefined
   readonly quantity: QuantitySetting | undefined
   /** The quantity is the price of a fix, so the learner's code does not have to match it. */
   readonly isCost: boolean
@@ -110,6 +113,7 @@ const editKeys = [
   'build',
   'result',
   'expect',
+  'limit',
   'quantity',
   'cost',
   ...gapKeys,
@@ -195,6 +199,7 @@ export function parseNotePanes(text: string): NotePanes | string {
     prompt: get('try')!,
     result: get('result')!,
     expected: entries.get('expect')!,
+    limit: get('limit'),
   }
   const edit = {
     ...suggestion,

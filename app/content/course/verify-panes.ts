@@ -11,6 +11,7 @@ import { measureQuantity, nameTotal } from '../../analysis/compare/measure-quant
 import { findNewHandlerError } from '../../analysis/compare/new-exception.ts'
 import {
   listOutcomeChanges,
+  listTotals,
   nameChange,
   type OutcomeChanges,
 } from '../../analysis/compare/outcome-changes.ts'
@@ -262,7 +263,7 @@ class PanesVerifier {
   }
 
   #verifyExpected(
-    { expected, quantity }: NoteSuggestion,
+    { expected, quantity, limit }: NoteSuggestion,
     { checks, totals }: OutcomeChanges,
     [original, changed]: readonly [DoneRun, DoneRun],
   ): void {
@@ -277,6 +278,8 @@ class PanesVerifier {
     const names = [...checks, ...totals].map(nameChange)
     const missing = expected.find((name) => !names.includes(name))
     if (missing) throw new Error(`The edit does not cause "${missing}". Correct the note.`)
+    if (limit && !listTotals(original, changed).some((total) => nameTotal(total) === limit))
+      throw new Error(`The run has no total "${limit}". Correct "limit".`)
     if (quantity === undefined) return
     const runs = [toChartRun(original), toChartRun(changed)] as const
     const { before = 0, after = 0 } = measureQuantity(quantity, runs, this.#charts, totals) ?? {}

@@ -55,8 +55,10 @@ export function EditChanges(props: {
   comparison: EditComparison
   experiment: Experiment | undefined
   isDone: boolean
+  /** True if the quantity could be mistaken for an improvement. */
+  hidesQuantity: boolean
 }) {
-  const { findings, comparison, experiment, isDone } = props
+  const { findings, comparison, experiment, isDone, hidesQuantity } = props
   const { contents, recording } = findings
   const { original, edited, totals, firstEffect } = comparison
   const isDisplayed = comparison === findings.comparison
@@ -84,7 +86,9 @@ export function EditChanges(props: {
     <div className="edit-changes">
       <div className="edit-numbers">
         {lead ? (
-          <ResultHeadline lead={lead} original={original} />
+          !(hidesQuantity && 'quantity' in lead) && (
+            <ResultHeadline lead={lead} original={original} />
+          )
         ) : (
           <p>
             {t(`editOutcome.${summary}`)}{' '}
@@ -95,7 +99,7 @@ export function EditChanges(props: {
         {suggestion?.result && isDone && (
           <p>
             {/* The written answer explains the suggested code, which can differ from this code. */}
-            {!isSuggestedCode(findings, experiment) && <b>{t('tryIt.withSuggestion')} </b>}
+            {!isSuggestedCode(findings, experiment) && `${t('tryIt.withSuggestion')} `}
             <MarkdownText markdown={suggestion.result} />
           </p>
         )}

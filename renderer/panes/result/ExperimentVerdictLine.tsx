@@ -34,19 +34,20 @@ export function ExperimentVerdictLine(props: {
 }) {
   const { verdict, suggestion, isOutdated } = props
   const failsElsewhere = useFailsElsewhere()
-  const [first] = verdict.shortfalls
+  const { isDone, shortfalls, forgottenAwait } = verdict
+  const [first] = shortfalls
   const kind = isRepair(suggestion.expected ?? []) ? 'repair' : 'effect'
+  // A missing `await` comes first, because it usually causes the other shortfalls.
+  const reason = forgottenAwait
+    ? t('tryIt.missingAwait', { file: forgottenAwait.file, line: String(forgottenAwait.line) })
+    : first && describeShortfall(first, suggestion)
   return (
     <>
-      <Icon name={isOutdated ? 'clock' : first ? 'cross' : 'check'} size={14} />
+      <Icon name={isOutdated ? 'clock' : isDone ? 'check' : 'cross'} size={14} />
       <span>
-        {t(first ? 'tryIt.notDone' : 'tryIt.done', { kind })}{' '}
+        {t(isDone ? 'tryIt.done' : first ? 'tryIt.notDone' : 'tryIt.almostDone', { kind })}{' '}
         <span className="verdict-reason">
-          {first ? (
-            <CodeText text={describeShortfall(first, suggestion)} />
-          ) : (
-            t('tryIt.doneBecause', { kind })
-          )}
+          <CodeText text={reason ?? t('tryIt.doneBecause', { kind })} />
           {failsElsewhere && ` ${t('tryIt.failsElsewhere')}`}
           {!verdict.isOfDisplayedRun && ` ${t('tryIt.ownRun')}`}
         </span>

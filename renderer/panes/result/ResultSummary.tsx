@@ -1,5 +1,6 @@
 import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
 import type { NewException } from '../../../app/analysis/compare/new-exception.ts'
+import { invalidatesMeasurements } from '../../../app/content/course/judge-experiment.ts'
 import type { LiveResult } from '../../../app/model/protocol/live-types.ts'
 import type { RunResult } from '../../../app/model/protocol/run-types.ts'
 import { isCheckViolated, type RunProblem } from '../../../app/model/protocol/run-types.ts'
@@ -52,8 +53,15 @@ export function ResultSummary(props: {
   const shown = omitsInputs ? withoutInputs : comparison
   const judged = useExperimentVerdict(experiment)
   const verdict = judged === 'pending' || judged instanceof Error ? null : judged
-  const isDone = verdict?.shortfalls.length === 0
-  const changes = shown && <EditChanges comparison={shown} {...{ findings, experiment, isDone }} />
+  const isDone = verdict?.isDone === true
+  const hidesQuantity =
+    judged === 'pending' ||
+    verdict?.forgottenAwait !== undefined ||
+    verdict?.shortfalls.some(invalidatesMeasurements) === true
+  const expectedFailures = verdict?.isOfDisplayedRun ? verdict.expectedFailures : []
+  const changes = shown && (
+    <EditChanges comparison={shown} {...{ findings, experiment, isDone, hidesQuantity }} />
+  )
   // A finished experiment leads with the quantity that its question asks about.
   const leadsWithChanges = isSuggested || (isDone && !exception)
   const shownStatus =
@@ -78,7 +86,13 @@ export function ResultSummary(props: {
       {leadsWithChanges && changes}
       {exception && <Exception {...exception} />}
       {failedRequests.slice(0, maxRequestGroups).map((group) => (
-        <FailedRequests key={group.firstRow} {...group} />
+        <FailedRequests
+          key={group.firstRow}
+          {...group}
+          isExpected={expectedFailures.some(
+            ({ name, status }) => name === group.name && status === group.status,
+          )}
+        />
       ))}
       {result && status !== 'aborted' && status !== 'refused' && (
         <>
@@ -141,12 +155,14 @@ function Exception(exception: NewException & Pick<RunProblem, 'parts'>) {
   )
 }
 
-function FailedRequests({ name, status, count, firstRow }: FailedRequestGroup) {
+function FailedRequests(props: FailedRequestGroup & { isExpected: boolean }) {
+  const { name, status, count, firstRow, isExpected } = props
   const key = typeof status === 'number' ? 'result.requestsWithStatus' : 'result.failedRequests'
   return (
     <p className="result-row">
       <span className="grow">
         <CodeText text={t(key, { name, count, status: String(status) })} />
+        {isExpected && <span className="dim"> {t('tryIt.expectedFailure')}</span>}
       </span>
       <Button weight="quiet" onClick={() => openInTrace(firstRow)}>
         {t('result.showFirst')}

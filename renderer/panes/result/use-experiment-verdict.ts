@@ -1,5 +1,14 @@
 /** Judges the learner's draft in the note's own run, whatever inputs and settings are displayed. */
 import { useContext, useEffect, useState } from 'react'
+import type { CodeWarning } from '../../../app/analysis/advice/code-warnings.ts'
+import {
+  type AwaitFinder,
+  listForgottenAwaits,
+} from '../../../app/analysis/advice/forgotten-awaits.ts'
+import {
+  type FailedRequestGroup,
+  listSharedRequestFailures,
+} from '../../../app/analysis/compare/failed-requests.ts'
 import { listShortfalls, type Shortfall } from '../../../app/content/course/judge-experiment.ts'
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
@@ -22,8 +31,12 @@ import { listExperimentCharts } from './lead-result.ts'
 type RunRequest = ApiParams<'startRun'>
 
 export interface ExperimentVerdict {
-  /** Empty if the experiment is done. */
+  readonly isDone: boolean
   readonly shortfalls: readonly Shortfall[]
+  /** A missing `await` is a mistake even if it does no harm in this run. */
+  readonly forgottenAwait: CodeWarning | undefined
+  /** The failed requests that the suggested code also has. */
+  readonly expectedFailures: readonly FailedRequestGroup[]
   readonly suggestedChecks: readonly CheckResult[]
   /** False if the displayed run has inputs or other settings. */
   readonly isOfDisplayedRun: boolean
@@ -48,6 +61,9 @@ async function execute(request: RunRequest, signal: AbortSignal): Promise<Finish
 
 const toJudgedRun = (run: FinishedRun) => ({ ...toChartRun(run), result: run.result! })
 
+const findAwaits: AwaitFinder = async (files, checked) =>
+  (await import('../editor/typescript/find-missing-awaits.ts')).findMissingAwaits(files, checked)
+
 async function judge(
   experiment: Experiment,
   displayed: RunRequest,
@@ -65,9 +81,16 @@ async function judge(
     suggested: toJudgedRun(suggested),
     attempt: toJudgedRun(await execute(own, signal)),
   }
-  const { expected = [], quantity, isCost = false } = suggestion
+  const { expected = [], quantity, isCost = false, limit } = suggestion
+  const shortfalls = listShortfalls({ expected, quantity, isCost, limit }, runs, charts)
+  const withEdits = (edits: typeof code = {}) => ({ ...experiment.original, ...edits })
+  const given = [experiment.code, experiment.start?.code].map(withEdits)
+  const [forgottenAwait] = await listForgottenAwaits(withEdits(code), given, findAwaits)
   return {
-    shortfalls: listShortfalls({ expected, quantity, isCost }, runs, charts),
+    isDone: shortfalls.length === 0 && forgottenAwait === undefined,
+    shortfalls,
+    forgottenAwait,
+    expectedFailures: listSharedRequestFailures(runs.suggested.trace, runs.attempt.trace),
     suggestedChecks: runs.suggested.result.checks,
     isOfDisplayedRun: getRunCacheKey(own) === getRunCacheKey(displayed),
   }

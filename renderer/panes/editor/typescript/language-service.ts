@@ -5,9 +5,11 @@ import {
   type WorkerSettings,
 } from 'monaco-editor/languages/features/typescript/tsWorker'
 import {
+  awaitRules,
   type CodeWarning,
   listCodeWarnings,
 } from '../../../../app/analysis/advice/code-warnings.ts'
+import type { LabFileMap } from '../../../../app/model/lab/lab-files.ts'
 import { findPartialSpecifier } from './import-specifiers.ts'
 import type { LibraryTypeLoaders } from './library-types.ts'
 import { scanImports } from './scan-imports.ts'
@@ -23,6 +25,9 @@ export class LabLanguageService extends TypeScriptWorker {
   readonly #libraryFiles = new Map<string, string>()
   /** The `paths` option. It is replaced on every change, which makes TypeScript resolve again. */
   #paths: Readonly<Record<string, readonly string[]>> = {}
+  /** The files that `findMissingAwaits` adds to the program while it checks them. */
+  readonly #temporaryFiles = new Map<string, string>()
+  #temporaryFolderCount = 0
 
   constructor(context: WorkerContext, settings: WorkerSettings, loaders: LibraryTypeLoaders) {
     super(context, settings)
@@ -34,8 +39,14 @@ export class LabLanguageService extends TypeScriptWorker {
     return { ...super.getCompilationSettings(), paths: this.#paths }
   }
 
+  override getScriptFileNames(): string[] {
+    return [...super.getScriptFileNames(), ...this.#temporaryFiles.keys()]
+  }
+
   override _getScriptText(file: string): string | undefined {
-    return this.#libraryFiles.get(file) ?? super._getScriptText(file)
+    return (
+      this.#libraryFiles.get(file) ?? this.#temporaryFiles.get(file) ?? super._getScriptText(file)
+    )
   }
 
   override async getSemanticDiagnostics(file: string) {
@@ -51,6 +62,26 @@ export class LabLanguageService extends TypeScriptWorker {
   async getCodeWarnings(file: string): Promise<CodeWarning[]> {
     if (!(await this.#prepareFile(file))) return []
     return listCodeWarnings(typescript, this.getLanguageService().getProgram(), file)
+  }
+
+  /** Checks the given texts, so the result does not depend on what the editor contains by now. */
+  async findMissingAwaits(files: LabFileMap, checked: readonly string[]): Promise<CodeWarning[]> {
+    const scripts = Object.entries(files).filter(([file]) => file.endsWith('.ts'))
+    await this.#loadImportedLibraries(scripts.map(([, text]) => text))
+    // These files have no versions, so TypeScript would reuse an earlier text with the same path.
+    const folder = `file:///temporary/${++this.#temporaryFolderCount}/`
+    for (const [file, text] of scripts) this.#temporaryFiles.set(folder + file, text)
+    try {
+      const program = this.getLanguageService().getProgram()
+      return checked.flatMap((file) =>
+        listCodeWarnings(typescript, program, folder + file, awaitRules).map((warning) => ({
+          ...warning,
+          file,
+        })),
+      )
+    } finally {
+      this.#temporaryFiles.clear()
+    }
   }
 
   override async getCompletionsAtPosition(file: string, offset: number) {
@@ -77,11 +108,11 @@ export class LabLanguageService extends TypeScriptWorker {
     return this._getScriptText(file) !== undefined
   }
 
-  async #loadImportedLibraries(): Promise<void> {
+  async #loadImportedLibraries(otherTexts: readonly string[] = []): Promise<void> {
     const attempted = new Set<string>()
     // The user can add another import while a package loads, so the files are scanned again.
     for (;;) {
-      const missing = this.#listMissingSpecifiers().filter((name) => !attempted.has(name))
+      const missing = this.#listMissingSpecifiers(otherTexts).filter((name) => !attempted.has(name))
       if (missing.length === 0) return
       for (const specifier of missing) attempted.add(specifier)
       // If a package fails to load, TypeScript reports its import and still checks the other code.
@@ -89,10 +120,10 @@ export class LabLanguageService extends TypeScriptWorker {
     }
   }
 
-  #listMissingSpecifiers(): string[] {
-    return this.#context
-      .getMirrorModels()
-      .flatMap((model) => scanImports(model.getValue()).importedFiles)
+  #listMissingSpecifiers(otherTexts: readonly string[]): string[] {
+    const openTexts = this.#context.getMirrorModels().map((model) => model.getValue())
+    return [...openTexts, ...otherTexts]
+      .flatMap((text) => scanImports(text).importedFiles)
       .map(({ fileName }) => fileName)
       .filter((specifier) => this.#loaders.has(specifier) && !(specifier in this.#paths))
   }

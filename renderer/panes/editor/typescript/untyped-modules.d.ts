@@ -64,6 +64,7 @@ declare module 'monaco-editor/languages/features/typescript/tsWorker' {
     getLanguageService(): {
       getProgram(): import('../../../../app/analysis/advice/typescript-api.ts').TypeScriptProgram
     }
+    getScriptFileNames(): string[]
     _getScriptText(file: string): string | undefined
     getSemanticDiagnostics(file: string): Promise<Diagnostic[]>
     getCompletionsAtPosition(file: string, offset: number): Promise<Completions | undefined>
