@@ -12,6 +12,7 @@ import { Markdown, MarkdownLine } from './Markdown.tsx'
 import { ExerciseSolutionView } from './Solution.tsx'
 import { ExerciseStars } from './Stars.tsx'
 import { listExercises, showExercise } from './selected-exercise.ts'
+import { measureSolution } from './solution-size.ts'
 import type { ExerciseState } from './use-exercise-state.ts'
 
 /** A goal with more characters than this is a full specification and gets smaller type. */
@@ -125,13 +126,16 @@ function Navigation({ state }: { state: ExerciseState }) {
   const isSolved = contents.summary.solved.includes(exercise.id)
   const all = listExercises(contents)
   const index = all.indexOf(exercise)
-  const added = (solution?.changes ?? [])
-    .flatMap(({ lines }) => lines)
-    .filter(({ sign, text }) => sign === '+' && !/^\s*(\/\/|\/?\*|$)/.test(text))
+  const size = measureSolution(solution?.changes ?? [])
   const facts = [
     t('exercise.position', { number: index + 1, count: all.length }),
     exercise.level && t(`exerciseLevels.${exercise.level}`),
-    !isSolved && added.length > 0 && t('exercise.aboutLines', { count: added.length }),
+    !isSolved &&
+      size.written > 0 &&
+      t(size.replaced ? 'exercise.replacesLines' : 'exercise.aboutLines', {
+        count: size.written,
+        replaced: size.replaced,
+      }),
   ]
   // A disabled button would lose the focus.
   const move = (by: number) => ({
