@@ -612,7 +612,8 @@ describe('stopping jobs', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
     const job = supervisor.run(spec)
-    processes[0]!.report(alive(job.id, 1_204))
+    // The time before the request does not count.
+    simulateHang(clock, processes[0]!, job.id, 1_000)
     job.stop()
     simulateHang(clock, processes[0]!, job.id, 250)
     expect(processes[0]!.killed).toBe(false)

@@ -150,8 +150,10 @@ export class JobWatchdog {
   #verdict(): WatchdogVerdict | null {
     if (!this.#ready) return this.#totalMs >= processStartTimeoutMs ? 'start' : null
     if (this.#stoppedAtMs !== null) {
-      const isUnresponsive = this.stalledMs >= stopGraceMs
-      return isUnresponsive || this.#totalMs - this.#stoppedAtMs >= maxStopMs ? 'hang' : null
+      const stoppingMs = this.#totalMs - this.#stoppedAtMs
+      // A paused live run and a slow check have no events either, but they respond to the request.
+      const isUnresponsive = Math.min(this.stalledMs, stoppingMs) >= stopGraceMs
+      return isUnresponsive || stoppingMs >= maxStopMs ? 'hang' : null
     }
     if (this.#kind === 'describe') return this.#totalMs >= describeTimeoutMs ? 'hang' : null
     if (this.stalledMs >= this.#limits.stillMs) return 'hang'
