@@ -123,9 +123,7 @@ function hashLibraryInputs() {
     (name) => `app/model/${name}.ts`,
   )
   shared.push(
-    ...['amqplib', 'buffer', 'events', 'http-libraries', 'kafkajs'].map(
-      (name) => `scripts/build/patch-${name}.ts`,
-    ),
+    ...listSources('scripts/build').filter((file) => path.basename(file).startsWith('patch-')),
     'scripts/build/package-edits.ts',
     'scripts/build/apache-2.0.txt',
   )

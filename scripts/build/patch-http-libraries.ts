@@ -49,6 +49,8 @@ const axiosEdits: readonly PackageEdit[] = [
     "function handleResponse(res) { res._isReadWhole = responseType !== 'stream' && !onDownloadProgress;",
   ],
   [adapter, "utils.kindOf(process) === 'process'", 'true'],
+  // The bundle contains the ES module, whereas the CommonJS build exports the client itself.
+  ['index.js', 'axios as default,', "axios as default, axios as 'module.exports',"],
 ]
 
 export const patchAxios = (source: string, id: string): string | null =>

@@ -1,4 +1,4 @@
-/** Connects pino to the run's log, and dotenv to the `env` of its service. */
+/** Adapts pino to the run's log, dotenv to the `env` of its service, and `stream` to Node.js. */
 import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
 
 /** Replaces pino's writer for file descriptors. */
@@ -36,7 +36,13 @@ const dotenvEdits: readonly PackageEdit[] = [
   ['dist/index.cjs', 'require("fs")', 'require("orrery:env-file")'],
 ]
 
+/** The `stream` module of Node.js has no property named `default`. */
+const streamEdits: readonly PackageEdit[] = [
+  ['lib/ours/browser.js', 'module.exports.default = module.exports', ''],
+]
+
 /** Returns null for a file of another package. */
 export const patchServiceLibraries = (source: string, id: string): string | null =>
   applyPackageEdits('pino', pinoEdits, source, id) ??
-  applyPackageEdits('dotenv', dotenvEdits, source, id)
+  applyPackageEdits('dotenv', dotenvEdits, source, id) ??
+  applyPackageEdits('readable-stream', streamEdits, source, id)

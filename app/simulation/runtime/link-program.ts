@@ -114,8 +114,9 @@ export async function runLinkedProgram(
       const link = links.find(({ required }) => required === name)
       if (link === undefined) throw createNotFoundError(name)
       const exports = requireLink(link)
-      // The bundle is the ES module of axios, whose CommonJS build exports the client itself.
-      return link.from === 'axios' ? exports.default : exports
+      // As in Node.js, an ES module can choose the result of `require` with an export of this name.
+      const hasChoice = files.get(link.from)?.isCommonJs !== true && 'module.exports' in exports
+      return hasChoice ? exports['module.exports'] : exports
     }
     return { module, exports: module.exports, require: Object.assign(requireByName, { main }) }
   }

@@ -8,13 +8,13 @@ import { createSocketClass } from './ws-socket.ts'
 export function createWsModule(context: BuiltinModuleContext): object {
   const Emitter = createEmitterClass(context)
   const Socket = createSocketClass(context, Emitter)
-  return {
-    __esModule: true,
-    default: Socket,
-    WebSocket: Socket,
-    WebSocketServer: createServerClass(context, Emitter, Socket),
-    createWebSocketStream: (): never => {
-      throw createUnsupportedError('createWebSocketStream()', "Use send() and the 'message' event.")
-    },
+  const WebSocketServer = createServerClass(context, Emitter, Socket)
+  const createWebSocketStream = (): never => {
+    throw createUnsupportedError('createWebSocketStream()', "Use send() and the 'message' event.")
   }
+  const named = { WebSocket: Socket, WebSocketServer, createWebSocketStream }
+  // As in the real package, only `require` adds the other exports to the class.
+  return Object.defineProperty({ __esModule: true, default: Socket, ...named }, 'module.exports', {
+    get: () => Object.assign(Socket, named, { Server: WebSocketServer }),
+  })
 }
