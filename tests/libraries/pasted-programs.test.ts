@@ -54,7 +54,7 @@ test('require loads a module once, when the call runs, and permits cycles', asyn
     'lib/waits.mjs': 'await 1',
   })
   expect(logs).toMatchObject([
-    { text: 'set {"early":1} false', module: 'b.ts', line: 1 },
+    { text: 'set { early: 1 } false', module: 'b.ts', line: 1 },
     { text: 'true 3 function', line: 3 },
     { text: 'ERR_REQUIRE_ASYNC_MODULE', line: 5 },
   ])
@@ -127,6 +127,6 @@ test('warns that dotenv reads no file if a service has no env', async () => {
 test('the env of a service takes precedence over that of the lab', async () => {
   const files = { 'app.js': 'console.log([process.env.A, process.env.B])' }
   expect((await run(files, { app: { env: { B: 3 } } }, { A: 1, B: 2 })).texts).toEqual([
-    '["1","3"]',
+    "[ '1', '3' ]",
   ])
 })

@@ -110,7 +110,7 @@ export const pastedPrograms: readonly PastedProgram[] = [
     },
     output: [
       expect.stringMatching(/^{"level":30,.*"hostname":"server","msg":"ready"}$/),
-      '[{"kg":2}]',
+      '[ { kg: 2 } ]',
     ],
   },
 ]
