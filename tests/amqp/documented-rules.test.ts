@@ -44,6 +44,15 @@ test.each([
   },
 )
 
+test.each([
+  [undefined, '{"a":{"d":1,"c":2},"b":1}'],
+  [7, '{"b":1,"a":{"d":1,"c":2}}'],
+])('sorts headers by name (archived version: %s)', async (simulation, expected) => {
+  const code = `send('a', { headers: { b: 1, a: { d: 1, c: 2 } } })
+    await channel.consume('q', ({ properties }) => log(JSON.stringify(properties.headers)), { noAck: true })`
+  expect((await runWithQueue({}, code, { simulation })).texts).toEqual([expected])
+})
+
 test('counts deliveries and failures in separate headers', async () => {
   const { texts } = await runWithQueue(
     {},

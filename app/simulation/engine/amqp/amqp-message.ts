@@ -48,3 +48,10 @@ export const getMessageHeaders = ({ headers = {} }: MessageProperties) =>
 /** The trace names a message after its exchange or, for the default exchange, after its queue. */
 export const getMessageName = (route: Pick<AmqpMessage, 'exchange' | 'routingKey'>): string =>
   route.exchange || route.routingKey
+
+/** RabbitMQ delivers headers in the order of their names. Nested tables keep their order. */
+export function sortHeaders(properties: MessageProperties): MessageProperties {
+  if (properties.headers === undefined) return properties
+  const entries = Object.entries(properties.headers).sort(([a], [b]) => (a < b ? -1 : 1))
+  return { ...properties, headers: Object.fromEntries(entries) }
+}

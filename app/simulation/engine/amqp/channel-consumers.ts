@@ -4,7 +4,7 @@ import type { ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import { computeCpuCostMs } from '../sockets/delivery-cost.ts'
 import { AmqpError, describeQueue, UnsupportedAmqpFeature } from './amqp-error.ts'
-import { type DeliveryDetail, toAmqpMessage } from './amqp-message.ts'
+import { type DeliveryDetail, sortHeaders, toAmqpMessage } from './amqp-message.ts'
 import type { ChannelContext } from './channel-context.ts'
 import type { FieldTable } from './field-codec.ts'
 import type { AmqpMethod } from './methods.ts'
@@ -191,7 +191,8 @@ export class ChannelConsumers {
     if (needsAck) this.#unacknowledged.set(deliveryTag, delivery)
     const { exchange, routingKey, body, properties: stored } = toAmqpMessage(message)
     const counts = this.#createCountHeaders(delivery, tag === null)
-    const properties = counts ? { ...stored, headers: { ...stored.headers, ...counts } } : stored
+    const counted = counts ? { ...stored, headers: { ...stored.headers, ...counts } } : stored
+    const properties = rules.followsRabbitMq3 ? counted : sortHeaders(counted)
     // The count of a `basic.get` omits the messages that have expired behind this one.
     if (tag === null) rules.enforceLimits(queue)
     const fields = { deliveryTag, redelivered: attempt > 1, exchange, routingKey }
