@@ -47,6 +47,11 @@ test.each([
   ["createHash('sha3-256')", /sha3-256/],
   ['new EventEmitter({ captureRejections: true })', /captureRejections/],
   ["await cache.set('key', {})", /argument 2 of SET must be a string, but is an object/],
+  [
+    "await cache.zIncrBy('key', undefined, 'a')",
+    /argument 2 of ZINCRBY is missing \(undefined\)\.$/,
+  ],
+  ["await cache.set('key', null)", /argument 2 of SET is missing \(null\)\.$/],
   ['inspect({ a: 1 }, { colors: true })', /ignores the option colors/],
   ["new Date().toLocaleDateString('de')", /differs between machines/],
   ["new Intl.DateTimeFormat('en', { timeZone: 'Asia/Tokyo' })", /'Asia\/Tokyo'.*Use 'UTC'/],

@@ -103,7 +103,10 @@ await tell(fetch('http://client/'))`,
     ])
     expect(result.remarks).toMatchObject([
       { line: 9, message: expect.stringContaining("the host 'server-3' is not a service") },
-      { line: 10, message: expect.stringContaining('client has no HTTP server for GET /') },
+      {
+        line: 10,
+        message: expect.stringMatching(/^client was not listening when GET \/ .*listen\(\)/),
+      },
     ])
     expect(result.uncaught).toEqual([])
   })

@@ -37,6 +37,8 @@ export const nodePrograms: readonly NodeProgram[] = [
       console.log(await promisify(crypto.scrypt)('password', 'salt', 16, { N: 16 }))
       console.log(crypto.pbkdf2Sync('password', 'salt', 10, 16, 'sha512'), crypto.hash('md5', 'a'))
       await attempt(() => crypto.scryptSync('password', 'salt', 16, { N: 3 }))
+      await attempt(() => crypto.scryptSync(undefined, 'salt', 16))
+      await attempt(() => crypto.pbkdf2Sync('password', undefined, 1, 16, 'sha256'))
       await attempt(() => crypto.createHash('sha256').update({}))
       await attempt(() => Buffer.byteLength(undefined))
       await attempt(() => Buffer.concat(['a']))

@@ -143,7 +143,8 @@ function dispatch(sim: RpcContext, call: RpcCall, instance: ServiceInstance): bo
       // The caller sees a refused connection, which it can handle, so its code has no error.
       warnAboutLimit(
         { sim, instance: from, line },
-        message,
+        `${instance.service.name} was not listening when ${call.method} arrived, so the connection ` +
+          'was refused. A service accepts HTTP requests only after it calls listen() or serve().',
         `no server in ${instance.service.name}`,
       )
       sendFailure(sim, call, instance, error)

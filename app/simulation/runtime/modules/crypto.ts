@@ -78,6 +78,12 @@ function computeHmac(
   return computeHash(algorithm, [key.map((byte) => byte ^ 0x5c), inner])
 }
 
+/** The arguments for which Node.js lists other types than usual in its error. */
+const acceptedTypes: Readonly<Record<string, string>> = {
+  data: 'Buffer, TypedArray, or DataView',
+  key: 'ArrayBuffer, Buffer, TypedArray, DataView, KeyObject, or CryptoKey',
+}
+
 function viewBytes(
   argument: string,
   value: unknown,
@@ -105,10 +111,7 @@ export function createCryptoModule(context: BuiltinModuleContext): object {
   const getBufferClass = (): BufferClass => loadModule('buffer').Buffer as BufferClass
   const copyBytes = (argument: string, value: unknown, encoding?: string): Uint8Array => {
     if (typeof value === 'string') return getBufferClass().from(value, encoding)
-    const types =
-      argument === 'key'
-        ? 'ArrayBuffer, Buffer, TypedArray, DataView, KeyObject, or CryptoKey'
-        : 'Buffer, TypedArray, or DataView'
+    const types = acceptedTypes[argument] ?? 'ArrayBuffer, Buffer, TypedArray, or DataView'
     return Uint8Array.from(viewBytes(argument, value, `of type string or an instance of ${types}`))
   }
 

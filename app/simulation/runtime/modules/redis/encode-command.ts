@@ -21,6 +21,12 @@ export interface ScriptDefinition {
   readonly transformReply?: (reply: unknown) => unknown
 }
 
+function describeProblem(value: unknown): string {
+  if (value === undefined || value === null) return `is missing (${value}).`
+  const advice = 'Convert it with String() or JSON.stringify().'
+  return `must be a string, but is ${describeValue(value)}. ${advice}`
+}
+
 function checkStrings(caller: string, command: string, args: unknown[]): string[] {
   const index = args.findIndex((argument) => typeof argument !== 'string')
   if (index < 0) return args as string[]
@@ -28,9 +34,9 @@ function checkStrings(caller: string, command: string, args: unknown[]): string[
     const problem = 'Buffer values are not available in the simulation'
     throw reportRefusal(new TypeError(`${caller}(): ${problem}. Use toString('base64').`))
   }
-  const problem = `argument ${index + 1} of ${command} must be a string`
-  const advice = 'Check for a missing value, or convert it with String() or JSON.stringify().'
-  warnAtRunningCode(`${caller}(): ${problem}, but is ${describeValue(args[index])}. ${advice}`)
+  warnAtRunningCode(
+    `${caller}(): argument ${index + 1} of ${command} ${describeProblem(args[index])}`,
+  )
   // The error has the text of node-redis, which does not name the command.
   throw new TypeError(
     `"arguments[${index + 1}]" must be of type "string | Buffer", got ${typeof args[index]} instead.`,
