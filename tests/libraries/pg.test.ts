@@ -69,6 +69,29 @@ describe.each<[string, Options]>([...simulated, ['threads', { host: 'threads', e
       expect(result.tables.app!.t).toEqual([{ n: 1 }])
     })
 
+    test('fail with the origin of the error, which is not logged', async () => {
+      const { result, texts } = await run(
+        `const pool = new pg.Pool()
+        handle('go', () => {})
+        const fail = (text, values) => pool.query(text, values).catch((error) => error)
+        const error = await fail('select $1::bigint', [1.5])
+        log(error.where, error.file, /^\\d+$/.test(error.line), error.routine)
+        log(JSON.stringify(error).includes('numutils'))
+        log(String((await fail("select set_config('work_mem', 'x', false)")).where))
+        log((await fail("do $$ begin perform set_config('work_mem', 'x', false); end $$")).where)
+        await pool.query('select 1 / 0')`,
+        options,
+        'boot',
+      )
+      expect(texts).toEqual([
+        "unnamed portal parameter $1 = '...' numutils.c true pg_strtoint64_safe",
+        'false',
+        'undefined',
+        `SQL statement "SELECT set_config('work_mem', 'x', false)"\nPL/pgSQL function inline_code_block line 1 at PERFORM`,
+      ])
+      expect(result.error).toMatchObject({ file: 'app.ts', line: 9 })
+    })
+
     test('lose their connection, and no other, if they are idle for too long', async () => {
       const { result, texts } = await run(
         `const client = new pg.Client({ idle_in_transaction_session_timeout: 200 })

@@ -33,16 +33,19 @@ export function formatLine(encodedLine: number): string {
   return line === encodedLine ? `line ${line}` : `line ${line} of ${file}`
 }
 
+/** A symbol is used because an error of `pg` has its own `file` and `line`. */
+export const sourceLocationKey = Symbol.for('orrery.sourceLocation')
+
 /**
  * Attaches a source file and line to an error whose stack has no frame in service code, such as a
- * call failure raised in a later event. The properties are not enumerable, so they are not
+ * call failure raised in a later event. The property is not enumerable, so it is not
  * serialized with the error.
  */
 export function withSourceLocation<E extends object>(error: E, program: string, line: number): E {
-  if (line > 0 && program !== '') {
-    const location = locateLine(program, line)
-    Object.defineProperty(error, 'file', { value: location.file })
-    Object.defineProperty(error, 'line', { value: location.line })
-  }
+  if (line > 0 && program !== '')
+    Object.defineProperty(error, sourceLocationKey, {
+      value: locateLine(program, line),
+      configurable: true,
+    })
   return error
 }

@@ -13,6 +13,7 @@ import {
   getDecoderForOid,
   type TimestampConstructor,
 } from '../../../app/simulation/postgres/wire/decode-values.ts'
+import { createErrorOrigin } from '../../../app/simulation/postgres/wire/error-origin.ts'
 import {
   createPgError,
   type DatabaseErrorFields,
@@ -105,5 +106,7 @@ export function toErrorFields(error: unknown): DatabaseErrorFields {
   const { detail, hint, schema, table, column, constraint } = error
   const optional = { detail, hint, schema, table, column, constraint, position: Number(position) }
   const present = Object.entries(optional).filter(([, value]) => Boolean(value))
-  return { severity, code, message, ...Object.fromEntries(present) }
+  const { where, file, line, routine } = error
+  const origin = createErrorOrigin({ where, file, line, routine })
+  return { severity, code, message, ...Object.fromEntries(present), origin }
 }

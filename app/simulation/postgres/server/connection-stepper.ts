@@ -238,6 +238,7 @@ export class PgConnectionStepper<J extends DatabaseJob> {
     const detail = error.detail
       .replaceAll(/process (\d+)/gi, (_, process: string) => findInstanceName(process))
       .replaceAll(/ on transaction \d+/g, ' on a transaction')
-    return { ...createPgError(error.code, error.message), detail }
+    const origin = { ...error.origin, where: undefined }
+    return { ...createPgError(error.code, error.message), detail, origin }
   }
 }

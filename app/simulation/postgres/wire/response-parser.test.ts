@@ -138,6 +138,7 @@ test('returns every field of an error and discards the rows', () => {
     table: 't',
     column: 'id',
     constraint: 't_pkey',
+    origin: { file: 'nbtinsert.c' },
   })
 })
 

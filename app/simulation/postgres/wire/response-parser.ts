@@ -7,6 +7,7 @@ import {
   type RealmDateConstructor,
   type TimestampConstructor,
 } from './decode-values.ts'
+import { createErrorOrigin, type ErrorOrigin } from './error-origin.ts'
 import { pgMessageTypes } from './message-writer.ts'
 import type { PostgresTransport } from './transport-interface.ts'
 
@@ -25,6 +26,7 @@ export interface DatabaseErrorFields {
   readonly table?: string
   readonly column?: string
   readonly constraint?: string
+  readonly origin?: ErrorOrigin
   /**
    * Tells a `pg` client that its statement did not run, because the whole query was rejected or
    * because a named statement could not be prepared. Services never see this field.
@@ -317,6 +319,8 @@ function toError(fields: Map<string, string>): DatabaseErrorFields {
     if (fields.has(letter)) error[name] = fields.get(letter)
   }
   if (fields.has('P')) error.position = Number(fields.get('P'))
+  const [where, file, line, routine] = ['W', 'F', 'L', 'R'].map((letter) => fields.get(letter))
+  if (file !== undefined) error.origin = createErrorOrigin({ where, file, line, routine })
   return error as unknown as DatabaseErrorFields
 }
 

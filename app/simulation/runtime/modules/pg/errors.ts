@@ -21,7 +21,7 @@ export const createDatabaseErrorClass = (): DatabaseErrorClass =>
 /** As in `pg`, a network failure is a plain error and has no SQLSTATE. */
 export function createPgClientError(
   DatabaseError: DatabaseErrorClass,
-  { message, position, stage: _stage, ...fields }: DatabaseErrorFields,
+  { message, position, origin = {}, stage: _stage, ...fields }: DatabaseErrorFields,
 ): Error {
   if (message === connectionResetError.message)
     return Object.assign(new Error(message), { errno: -104, code: 'ECONNRESET', syscall: 'read' })
@@ -31,5 +31,9 @@ export function createPgClientError(
     return Object.assign(new Error('connect ECONNREFUSED'), details)
   }
   const error = Object.assign(new DatabaseError(message, message.length, 'error'), fields)
+  // These fields depend on the build of PostgreSQL. If they were enumerable, a logged error would
+  // carry them into the trace.
+  for (const [name, value] of Object.entries(origin))
+    Object.defineProperty(error, name, { value, writable: true, configurable: true })
   return position === undefined ? error : Object.assign(error, { position: String(position) })
 }
