@@ -57,9 +57,11 @@ export function runInBackground(
     const foreground = jobs.filter(({ isPreparation }) => !isPreparation)
     // The user may be waiting for a recording, so its first attempt displaces other runs.
     const goesFirst = spec.steps !== undefined && attempts === 0
+    // A run that was displaced is probably obsolete by the time that the user's run ends.
+    const isPatient = attempts > 0 || clock.now() - sinceMs < maxWaitMs
     const mustWait =
       foreground.length > 0
-        ? foreground.every(({ kind }) => kind === 'run') && clock.now() - sinceMs < maxWaitMs
+        ? foreground.every(({ kind }) => kind === 'run') && isPatient
         : !goesFirst && jobs.some(({ isBackground }) => isBackground)
     if (mustWait) tryAfter(pollMs, sinceMs)
     else startAttempt(foreground.length === 0)

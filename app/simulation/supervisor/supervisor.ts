@@ -355,7 +355,9 @@ class ProcessSupervisor implements Supervisor {
     )
     const assign = () => this.#assignWaiting(job)
     // A preparation stops sooner than a new process starts, and it never needs a second one.
-    const takesTurn = job.isPreparation || this.#findIdleSlot() === undefined
+    const idle = this.#findIdleSlot(job.setupKey)
+    const isIdleCold = !idle?.isUsed && preparations.some(({ lab }) => lab === job.lab)
+    const takesTurn = job.isPreparation || idle === undefined || isIdleCold
     const awaited =
       useful ??
       this.#listJobs().find((other) => takesTurn && other.isPreparation && !other.isAssistant)
