@@ -6,7 +6,11 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { LiveSnapshot } from '../../../app/model/protocol/live-types.ts'
-import type { RunDoneReport, RunProblem } from '../../../app/model/protocol/run-types.ts'
+import {
+  isRealTimeHost,
+  type RunDoneReport,
+  type RunProblem,
+} from '../../../app/model/protocol/run-types.ts'
 import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
 import type { SequenceStepFilter } from '../../../app/model/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../../../app/model/trace/indexes/table-history.ts'
@@ -44,6 +48,7 @@ import {
   type RunUpdateMessage,
   subscribeToRunUpdates,
 } from './subscribe-to-run-updates.ts'
+import { UpdateThrottle } from './update-throttle.ts'
 
 /** The maximum time to spend indexing in one frame. */
 const budgetMs = 6
@@ -55,6 +60,10 @@ export class RunStore extends RunCursorNavigator {
   readonly #ports: RunStoreDependencies
   readonly store: Store<RunState> = createStore(createEmptyRunState())
   #pendingMessages: RunUpdateMessage[] = []
+  readonly #throttle = new UpdateThrottle((messages) => {
+    for (const message of messages) this.#pendingMessages.push(message)
+    this.#requestFrame()
+  })
   #subscribedClient: ApiClient | null = null
   #isFrameRequested = false
   #pendingStart: Promise<void> | null = null
@@ -96,6 +105,8 @@ export class RunStore extends RunCursorNavigator {
     this.#previousRun = previousRun
     if (spec.live) this.#tables = null
     this.#listen()
+    if (this.#ports.throttlesUpdates && !spec.live && !isRealTimeHost(spec.host))
+      this.#throttle.begin()
     this.#targetRow = 'end'
     const ended = new Promise<RunOutcome>((resolve) => {
       this.#awaited = { spec, resolve }
@@ -138,6 +149,7 @@ export class RunStore extends RunCursorNavigator {
   #handleStartFailure(problem: RunProblem): void {
     const previousRun = this.#previousRun
     this.#targetRow = null
+    this.#throttle.reset()
     this.#tables =
       previousRun &&
       (previousRun.tables ?? new TableHistory(previousRun.shapes, previousRun.changes))
@@ -153,6 +165,7 @@ export class RunStore extends RunCursorNavigator {
     this.#previousRun = null
     this.#isStopRequested = false
     this.#pendingMessages = []
+    this.#throttle.reset()
     this.#targetRow = null
   }
 
@@ -195,8 +208,7 @@ export class RunStore extends RunCursorNavigator {
     subscribeToRunUpdates(client, (message) => {
       // The same stall is reported repeatedly.
       if (message.type === 'standing' && message.stallMessage === this.state.stallMessage) return
-      this.#pendingMessages.push(message)
-      this.#requestFrame()
+      this.#throttle.add(message, this.state.run)
     })
   }
 
@@ -269,6 +281,7 @@ export class RunStore extends RunCursorNavigator {
   }
 
   #finish(change: RunStatePatch, done: RunDoneReport): void {
+    this.#throttle.reset()
     const { checks } = done.result
     Object.assign(change, reduceRunDone(this.state, change, done))
     this.#tables = new TableHistory(done.shapes, done.changes)
@@ -399,4 +412,8 @@ export class RunStore extends RunCursorNavigator {
   }
 }
 
-export const runStore = new RunStore({ client: getRpcClient, frames: browserFrameScheduler })
+export const runStore = new RunStore({
+  client: getRpcClient,
+  frames: browserFrameScheduler,
+  throttlesUpdates: true,
+})

@@ -14,6 +14,8 @@ import type { FrameScheduler } from './frame-scheduler.ts'
 export interface RunStoreDependencies {
   client: () => ApiClient
   frames: FrameScheduler
+  /** Set for the displayed run, whose updates are expensive to draw. */
+  throttlesUpdates?: boolean
 }
 
 export type RunUpdateMessage =
