@@ -138,7 +138,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     prepareLab: ({ lab: id }) => {
       const lab = options.catalogue.shipped(id)
       const [first] = (lab && options.catalogue.getCachedDescription(lab))?.scenarios ?? []
-      if (lab === null || first === undefined) return {}
+      if (lab === null || first === undefined || process.env.ORRERY_COLD) return {}
       const { id: scenario, variant, seed } = first
       options.supervisor.prepare({
         lab: lab.files,

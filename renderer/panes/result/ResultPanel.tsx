@@ -7,6 +7,8 @@ import { Tabs } from '../../base/controls/Tabs.tsx'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { Experiment } from '../../base/store/code-tab.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import type { ResultTab } from '../../workspace/current-run/result-panel-store.ts'
@@ -18,6 +20,7 @@ import {
   useIsResultPanelOpen,
 } from '../../workspace/current-run/result-panel-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
+import { prepareLab } from '../../workspace/run-history/prepare-run.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
 import { ResultSummary, VerdictIcon } from './ResultSummary.tsx'
 import { RunOutput, useRunOutput } from './RunOutput.tsx'
@@ -89,6 +92,13 @@ function ResultPanel({ isOpen, findings, experiment }: PanelProps & { isOpen: bo
   const isOutdated = useIsRunOutdated({ countsRefusedRun: true })
   const hasRun = useRun(({ spec }) => spec !== null)
   const inputCount = useRun(({ result }) => result?.inputs?.length ?? 0)
+  const lab = findings.contents.summary.id
+  const isEditing = useStore(labStore, ({ variant }) => variant === userVariant)
+  const isFirstEdit = isEditing && isOutdated && !isOwnCode
+  useEffect(() => {
+    // The lab's first runs are slow, so one of them executes while the learner types.
+    if (isFirstEdit) void prepareLab(lab)
+  }, [isFirstEdit, lab])
   const tabs: Record<ResultTab, { badge?: ReactNode; content: ReactNode }> = {
     result: {
       badge: isOwnCode && !(isOpen && tab === 'result') && <VerdictIcon findings={findings} />,

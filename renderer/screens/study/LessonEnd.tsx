@@ -2,9 +2,9 @@ import { useEffect } from 'react'
 import { findNextStep } from '../../../app/progress/study/study-plan.ts'
 import { languageStore } from '../../base/i18n/languages.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { useStore } from '../../create-store.ts'
+import { prepareLab } from '../../workspace/run-history/prepare-run.ts'
 import { LessonNextStep } from './LessonNextStep.tsx'
 import { formatReviewUrlHash } from './review-url.ts'
 import { useSubjects } from './subjects.ts'
@@ -17,11 +17,7 @@ const prepareAfterMs = 3_000
 function usePreparedLab(lab: string | undefined): void {
   useEffect(() => {
     if (lab === undefined) return
-    const prepare = () =>
-      getRpcClient()
-        .prepareLab({ lab })
-        .catch(() => {})
-    const timer = setTimeout(prepare, prepareAfterMs)
+    const timer = setTimeout(() => prepareLab(lab), prepareAfterMs)
     return () => clearTimeout(timer)
   }, [lab])
 }

@@ -13,3 +13,10 @@ export async function prepareRun(
     .prepareRun({ ...createRunRequest(lab, run.variant, settings), ...(code && { code }) })
     .catch(() => {})
 }
+
+/** Gets a process, the libraries, and the databases ready for the runs of a lab. */
+export async function prepareLab(lab: string): Promise<void> {
+  await getRpcClient()
+    .prepareLab({ lab })
+    .catch(() => {})
+}
