@@ -308,7 +308,7 @@ export default [
     level: 'warm-up',
     section: 'how-it-works',
     title: 'Load the screen in one round trip',
-    task: "The mobile BFF is running, but the app still uses the website's API. Replace the body of `loadScreen` with one call to the BFF. Write it as `send<{ products: ScreenProduct[] }>(path)`, where the angle brackets give the type of the response.",
+    task: "The app still uses the website's API. Make `loadScreen` call the mobile BFF once, with `send<{ products: ScreenProduct[] }>(path)`. The angle brackets give the response's type.",
     checklist: [
       {
         text: 'The app sends one request per screen and receives only what it shows.',

@@ -33,7 +33,7 @@ function appendPart(form: FormData, head: string, content: Uint8Array): void {
   const name = readParameter(disposition, 'name')
   if (name === undefined) throw createParseError()
   const fileName = readParameter(disposition, 'filename')
-  const type = /^content-type:(.*)/im.exec(head)?.[1]!.trim() ?? 'text/plain'
+  const type = /^content-type:(.*)/im.exec(head)?.[1]?.trim() ?? 'text/plain'
   const isFile = fileName !== undefined
   form.append(name, isFile ? new File([content], fileName, { type }) : decodeUtf8(content))
 }
