@@ -32,18 +32,28 @@ function openApp() {
   return { api: createApiClient(connectInMemory(app.host)), dataFolder }
 }
 
-test('an import adds interviews, and keeps the later state of each', async () => {
-  const [source, target] = [openApp().api, openApp().api]
-  const resume = (day: number) => ({ ...advance(start(day), true), at: toDate(day + 5) })
-  for (const record of [resume(1), start(2), start(3)]) await source.saveInterview({ record })
-  for (const record of [start(1), resume(2)]) await target.saveInterview({ record })
-  await source.startExport()
-  await target.uploadImport({ offset: 0, ...(await source.readExport({ offset: 0 })) })
-  await target.previewImport()
-  await target.applyImport()
-  const { records } = await target.openInterviews({ challenge })
-  expect(records).toEqual([resume(1), resume(2), start(3)])
-})
+test.each(['keep', 'replace'] as const)(
+  'an import adds interviews, and resolves their conflicts with %s',
+  async (onConflict) => {
+    const [source, target] = [openApp().api, openApp().api]
+    const resume = (day: number) => ({ ...advance(start(day), true), at: toDate(day + 5) })
+    for (const record of [resume(1), start(2), start(3)]) await source.saveInterview({ record })
+    for (const record of [start(1), resume(2)]) await target.saveInterview({ record })
+    await source.startExport()
+    await target.uploadImport({ offset: 0, ...(await source.readExport({ offset: 0 })) })
+    const { files } = await target.previewImport()
+    expect(files.filter(({ hasConflict }) => hasConflict)).toMatchObject([
+      { file: 'interviews.jsonl' },
+    ])
+    await target.applyImport({ onConflict })
+    const { records } = await target.openInterviews({ challenge })
+    const chosen = onConflict === 'keep' ? [start(1), resume(2)] : [resume(1), start(2)]
+    expect(records.toSorted((a, b) => a.startedAt.localeCompare(b.startedAt))).toEqual([
+      ...chosen,
+      start(3),
+    ])
+  },
+)
 
 test('an interview that does not fit its challenge is kept but not shown', async () => {
   const { api, dataFolder } = openApp()
