@@ -47,7 +47,9 @@ interface CardController {
 /** The card that is displayed instead of the lesson. */
 export const activeCardStore = createStore<{
   card: { readonly stage: CardController; isRevealed: boolean } | null
-}>({ card: null })
+  /** Identifies the card that was opened last, which stays the same when its lab is reloaded. */
+  question: string
+}>({ card: null, question: '' })
 
 /** Opens a card. If it refers to a run, it controls the simulation view. */
 export function openFlashcard(
@@ -56,6 +58,7 @@ export function openFlashcard(
   run: FlashcardFailingRun | undefined,
 ): void {
   closeFlashcard()
+  activeCardStore.set({ question: JSON.stringify(text.question) })
   // The run of a custom card cannot be shown next to another revision's code.
   if (run !== undefined && !isRevisionDisplayed(run.revision ?? 'current')) return
   const controller =

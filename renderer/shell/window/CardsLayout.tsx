@@ -29,9 +29,13 @@ function Cards({ contents, figure }: { contents: LabContents; figure: ReactNode 
   const hasRun = useStore(activeCardStore, ({ card }) => card !== null)
   const [showsRun, setShowsRun] = useState(false)
   // Choosing a link in a card shows its run, and the next card hides the run again.
-  useEffect(() => activeCardStore.subscribe(() => setShowsRun(false)), [])
+  const question = useStore(activeCardStore, (state) => state.question)
+  useEffect(() => setShowsRun(false), [question])
   useEffect(
-    () => readingPositionStore.subscribe(() => setShowsRun(!!readingPositionStore.get().chosen)),
+    () =>
+      readingPositionStore.subscribe(() => {
+        if (readingPositionStore.get().chosen) setShowsRun(true)
+      }),
     [],
   )
   return (
