@@ -396,7 +396,7 @@ describe('pg-boss', () => {
     await boss.work('mail', { pollingIntervalSeconds: 5 }, ([job]) => log(job.data.n))`
 
   test('runs schedules in UTC, and names other time zones as unsupported', async () => {
-    const { texts } = await run(
+    const { texts, result } = await run(
       `${start("'postgres://app'")}
       await boss.schedule('mail', '1 0 * * *', { n: 'due' })
       handle('go', () => {})
@@ -405,7 +405,8 @@ describe('pg-boss', () => {
       { endMs: 101_000 },
     )
     const warning = expect.stringContaining("time zone 'Europe/Berlin' is not available")
-    expect(texts).toEqual(['due', warning])
+    expect(texts).toEqual(['due'])
+    expect(result.remarks.map(({ message }) => message)).toContainEqual(warning)
   })
 
   test.each(simulated)('delivers each job once with two replicas (%s)', async (_name, options) => {

@@ -49,7 +49,7 @@ export function createTimerPromisesModule({ getBinding }: BuiltinModuleContext):
   const setImmediate = (value?: unknown, options?: TimerOptions): Promise<unknown> =>
     wait('setImmediate', [], value, options)
   /** As in Node.js, the ticks that pass while the body of the loop runs are not lost. */
-  async function* setInterval(ms?: number, value?: unknown, { signal, ref }: TimerOptions = {}) {
+  async function* listTicks(ms?: number, value?: unknown, { signal, ref }: TimerOptions = {}) {
     let dueCount = 0
     let wake = (): void => {}
     const notify = (): void => wake()
@@ -74,6 +74,9 @@ export function createTimerPromisesModule({ getBinding }: BuiltinModuleContext):
       signal?.removeEventListener('abort', notify)
     }
   }
+  // Exporting the generator function itself would expose prototypes that all instances share.
+  const setInterval = (ms?: number, value?: unknown, options?: TimerOptions): unknown =>
+    listTicks(ms, value, options)
   return {
     setInterval,
     setTimeout,
