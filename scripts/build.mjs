@@ -174,23 +174,8 @@ async function buildWorkers() {
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // An installed app does not include the first seven, and the others load faster from a bundle.
-    ssr: {
-      noExternal: [
-        '@babel/parser',
-        'diff',
-        'entities',
-        'marked',
-        'minisearch',
-        'pend',
-        'stemmer',
-        'yauzl',
-        'acorn',
-        'magic-string',
-        /^@jridgewell\//,
-        'zod',
-      ],
-    },
+    // An installed app has no development dependencies, so every package but these is bundled.
+    ssr: { noExternal: true, external: ['@electric-sql/pglite', 'amaro', 'amqplib', 'pg', 'ws'] },
   }
   const common = {
     outDir: temporary,

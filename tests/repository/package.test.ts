@@ -1,8 +1,10 @@
 /** Tests installing Orrery from a tarball and from a git repository. */
 import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -41,6 +43,30 @@ async function expectLabRuns(cwd: string): Promise<void> {
   const { stdout } = await run(program, ['run', 'transactional-outbox'], { cwd, env })
   expect(stdout).toMatch(/^fingerprint {2}[0-9a-f]{64}$/m)
   expect(stdout).toContain('npx orrery run transactional-outbox --scenario')
+}
+
+/** Takes the shop live with the installed command, and reads its page and a product. */
+async function expectLabIsServed(cwd: string): Promise<void> {
+  const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
+  const child = spawn(program, ['serve', 'reference-shop', '--json', '--port', '0'], {
+    cwd,
+    env,
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
+  const ended = once(child, 'exit')
+  try {
+    const [line] = await Promise.race([
+      once(createInterface({ input: child.stdout }), 'line'),
+      ended,
+    ])
+    const { page } = JSON.parse(line)
+    expect(await (await fetch(page)).text()).toContain('My orders')
+    const product = await fetch(new URL('/products/lamp', page))
+    expect(await product.json()).toMatchObject({ name: 'Desk lamp' })
+  } finally {
+    child.kill()
+    await ended
+  }
 }
 
 /** Creates a lab in a folder with the installed command, and runs it. */
@@ -89,6 +115,7 @@ test('the tarball installs, runs a lab, and starts the app', { timeout }, async 
     /^(app|renderer|tests|workers)$|^main\/.*\.ts$|\.map$|\.test\.ts$|^out\/\./
   expect(files.filter((name) => developmentFiles.test(String(name)))).toEqual([])
   await expectLabRuns(cwd)
+  await expectLabIsServed(cwd)
   await expectNewLabRuns(cwd)
   await expectAppStarts(cwd)
 })
@@ -104,5 +131,7 @@ test('installing from a git repository builds the package', { timeout }, async (
   await git('init', '-q')
   await git('add', '-A')
   await git('-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '-qm', 'All')
-  await expectLabRuns(await install('cloned', `git+file://${repository}`))
+  const cwd = await install('cloned', `git+file://${repository}`)
+  await expectLabRuns(cwd)
+  await expectLabIsServed(cwd)
 })
