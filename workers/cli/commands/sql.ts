@@ -65,7 +65,8 @@ export async function executeSqlCommand(
   const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
-    const missing = /\b(?:relation|column) (\S+) does not exist/.exec(message)?.[1]
+    // The schema or alias before the name is omitted, because a queue can have the same name.
+    const missing = /\b(?:relation|column) (?:\S+\.)?(\S+) does not exist/.exec(message)?.[1]
     if (missing !== undefined && !names.includes(missing)) {
       const query = `${names} ${missing}`
       const other = await resolveCliRun(context, request.run, { services: [service], query })
