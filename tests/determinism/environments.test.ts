@@ -143,7 +143,9 @@ test("hides the machine's time zone and locale from services", { timeout }, asyn
       .slice(0, 5)
   const here = await runIn(turkish, '--watch')
   expect(extractLogs(here).join('\n')).toMatch(/2026 12:00:00 GMT\+0000 .*\b0 1782907200000/)
-  expect(extractLogs(here).join('\n')).toMatch(/äiIzZ.*title TİTLE.*Use toFixed.*Use toFixed/s)
+  expect(extractLogs(here).join('\n')).toMatch(
+    /äiIzZ.*title TİTLE.*locale 'de' is not available.*1\/1\/1970/s,
+  )
   expect(extractLogs(await runIn(american, '--watch'))).toEqual(extractLogs(here))
   rmSync(folder, { recursive: true, force: true })
 })
