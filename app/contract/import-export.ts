@@ -121,7 +121,7 @@ export const importExportMethods = {
       remaining: z.int(),
       backupFolder: z.string().nullable(),
     }),
-    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain. A conflict takes the imported version unless the first call passes `keep`, for all files in `onConflict` or by path in `choices`.',
+    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain. The first call can resolve the conflicts, for all files in `onConflict` or by path in `choices`. Otherwise, a dated entry takes its later version, and anything else takes the imported one.',
   },
   closeImport: {
     params: z.strictObject({}),

@@ -62,13 +62,14 @@ function describeLine(type: JsonLinesEntryType<unknown> | undefined, line: Decod
 
 /**
  * Returns the existing lines that stay and the imported lines to add. If the user's work in an
- * entry differs, only the chosen side keeps that entry, whichever is newer.
+ * entry differs, only the chosen side keeps that entry, whichever is newer. Without a choice, both
+ * lines stay, and the later one applies.
  */
 export function chooseLines(
   file: string,
   existing: Buffer | null,
   imported: Buffer,
-  onConflict: ImportConflictChoice,
+  onConflict: ImportConflictChoice | undefined,
 ): { kept: DecodedLine[]; added: DecodedLine[] } {
   const types: Readonly<Record<string, JsonLinesEntryType<unknown>>> = entryTypes
   const read = (bytes: Buffer): KeyedLine[] =>
@@ -80,10 +81,12 @@ export function chooseLines(
     if (key === undefined || own === undefined || other === undefined) return false
     return own.work !== other.work || own.isRemoved !== other.isRemoved
   }
-  const kept = ours.filter((entry) => onConflict === 'keep' || !hasConflict(entry))
+  // An entry without a date has no later version.
+  const choice = onConflict ?? (types[file]?.getUndatedKey && 'replace')
+  const kept = ours.filter((entry) => choice !== 'replace' || !hasConflict(entry))
   const known = new Set(kept.map(({ line }) => line.text))
   const added = theirs
-    .filter((entry) => onConflict === 'replace' || !hasConflict(entry))
+    .filter((entry) => choice !== 'keep' || !hasConflict(entry))
     .filter((entry) => !isOverriddenWork(entry, theirLatest))
     .filter(({ line }) => !known.has(line.text) && known.add(line.text))
   return {

@@ -218,13 +218,17 @@ test.runIf(process.platform === 'linux')(
 
 test('import: the preview finds code in every kind of file that can hold it', async () => {
   const run = { code: { 'shop.ts': ['// theirs'] } }
+  const input = { kind: 'send', to: 'shop', atMs: 0, sql: 'delete from orders' }
   const withCode = {
     'bin/my-a/lab.ts': '',
     'cards.jsonl': JSON.stringify({ run }),
     'history.jsonl': JSON.stringify({ run }),
+    'inputs.jsonl': JSON.stringify({ id: 'a', lab: 'retry', input }),
     'labs/my-a/lab.ts': '',
     'labs/my-a/note.md': readFileSync('patterns/ambassador/note.md', 'utf8'),
+    'labs/my-a/services/shop.cjs': '',
     'runs/edited.orrery': JSON.stringify(run),
+    'runs/sent.orrery': JSON.stringify({ faults: [input] }),
     'workspace/retry/shop.ts': '',
   }
   const unchanged = { 'workspace/saga/shop.ts': '// mine' }

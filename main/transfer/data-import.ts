@@ -47,7 +47,7 @@ export class UserDataImportJob {
   readonly #queue: string[]
   /** The files that keep the user's version. The hook has not seen them, so none is written. */
   readonly #kept = new Map<string, ImportedFileChange>()
-  #onConflict: ImportConflictChoice = 'replace'
+  #onConflict: ImportConflictChoice | undefined
   #choices: Readonly<Record<string, ImportConflictChoice>> = {}
   #hookResult: Promise<void> | null = null
   #backupFolder: string | null = null
@@ -87,7 +87,7 @@ export class UserDataImportJob {
 
   /** A file that cannot be written is reported, and the import continues with the next one. */
   async writeBatch(
-    onConflict: ImportConflictChoice = 'replace',
+    onConflict?: ImportConflictChoice,
     choices: Readonly<Record<string, ImportConflictChoice>> = {},
   ): Promise<ImportBatchResult> {
     // The hook sees only the files that the first choice accepts, so the choice cannot change.

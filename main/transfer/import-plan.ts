@@ -1,6 +1,7 @@
 /** Decides what an import does with one file, without touching the disk. */
 
 import { isDeepStrictEqual } from 'node:util'
+import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 import {
   incidentalFiles,
   jsonLinesFiles,
@@ -10,6 +11,7 @@ import type { ImportConflictChoice, ImportedFileChange } from '../../app/contrac
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
 import { isJsonObject } from '../storage/decode-damaged-files.ts'
+import { findStoredInputs } from '../storage/find-stored-inputs.ts'
 import {
   chooseLines,
   joinLinesByDate,
@@ -29,12 +31,14 @@ export function planFileImport(
   file: string,
   imported: Buffer,
   existing: Buffer | null,
-  onConflict: ImportConflictChoice,
+  onConflict: ImportConflictChoice | undefined,
 ): FileImportPlan | null {
   const keep = planWithChoice(file, imported, existing, 'keep')
   const replace = planWithChoice(file, imported, existing, 'replace')
   if (keep === null || replace === null) return null
-  const plan = { keep, replace }[onConflict]
+  const plan = onConflict
+    ? { keep, replace }[onConflict]
+    : planWithChoice(file, imported, existing, undefined)!
   // The values of `exercises.json` are only times.
   const isWork = !incidentalFiles.includes(file) && file !== 'exercises.json'
   const hasConflict = isWork && !isDeepStrictEqual(keep.content, replace.content)
@@ -45,7 +49,7 @@ function planWithChoice(
   file: string,
   imported: Buffer,
   existing: Buffer | null,
-  onConflict: ImportConflictChoice,
+  onConflict: ImportConflictChoice | undefined,
 ): FileImportPlan | null {
   const keeps = existing !== null && onConflict === 'keep'
   const plan = (action: ImportedFileChange['action'], content: Buffer | null, hasCode = false) => ({
@@ -56,9 +60,11 @@ function planWithChoice(
   if (existing?.equals(imported)) return unchanged
   if (jsonLinesFiles.includes(file)) {
     const { kept, added } = chooseLines(file, existing, imported, onConflict)
-    const hasCode = added
-      .map(parseJsonLineObject)
-      .some(({ run, files }) => runHasCode(run) || isJsonObject(files))
+    const hasCode =
+      added.some(({ text }) => inputsHaveCode(file, text)) ||
+      added
+        .map(parseJsonLineObject)
+        .some(({ run, files }) => runHasCode(run) || isJsonObject(files))
     if (existing === null) return plan('added', imported, hasCode)
     if (added.length === 0) return unchanged
     return plan('merged', joinLinesByDate([...kept, ...added]), hasCode)
@@ -68,18 +74,25 @@ function planWithChoice(
     if (importedObject === null) return null
     const existingObject = existing === null ? null : readJsonObject(existing)
     if (existingObject !== null) {
-      const merged = mergeJsonObjects(file, existingObject, importedObject, onConflict)
+      const merged = mergeJsonObjects(file, existingObject, importedObject, onConflict ?? 'replace')
       if (isDeepStrictEqual(merged, existingObject)) return unchanged
-      return plan('merged', Buffer.from(`${JSON.stringify(merged, null, 2)}\n`))
+      const content = Buffer.from(`${JSON.stringify(merged, null, 2)}\n`)
+      return plan('merged', content, inputsHaveCode(file, imported))
     }
   } else if (keeps) return unchanged
   return plan(existing === null ? 'added' : 'replaced', imported, fileHasCode(file, imported))
 }
 
+/** An input can hold SQL or a Redis script. */
+function inputsHaveCode(file: string, content: string | Buffer): boolean {
+  return Object.keys(listInputCode(findStoredInputs(file, content))).length > 0
+}
+
 function fileHasCode(file: string, bytes: Buffer): boolean {
+  if (inputsHaveCode(file, bytes)) return true
   if (/\.orrery$/i.test(file)) return runHasCode(readJsonObject(bytes))
   if (!/^(?:backups\/[^/]+\/)*(?:labs|bin)\/[^/]+\/note\.md$/.test(file))
-    return /\.(?:ts|patch)$/i.test(file)
+    return /\.(?:[cm]?[jt]s|patch)$/i.test(file)
   // The front matter of a lesson can contain SQL queries, which the app runs.
   const note = parseNote(bytes.toString())
   return note.ok && Object.keys(note.value.figures).length > 0
