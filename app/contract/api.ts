@@ -296,9 +296,18 @@ export const apiMethods = {
     says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window. If `exercise` declares `editable`, the variant `mine` is its answer, and `starting-code` is its starting code. With `workspace`, the run consists of `base` and `code` alone, and saved edits are not added.',
   },
   prepareLab: {
-    params: z.strictObject({ lab: labIdSchema }),
+    params: z.strictObject({
+      lab: labIdSchema,
+      editing: z
+        .strictObject({
+          scenario: runRequestFields.scenario,
+          variant: runRequestFields.variant,
+          file: z.string().max(1_000),
+        })
+        .optional(),
+    }),
     result: z.object({}),
-    says: 'Prepares the code and the databases of a shipped lab that the user is likely to open next. It changes no progress, and it does nothing while a run is in progress.',
+    says: 'Prepares the code and the databases of a shipped lab that the user is likely to open next. With `editing`, it repeats that scenario for a few seconds, so that the first edit runs as fast as later ones. It changes no progress, and it does nothing while a run is in progress.',
   },
   prepareRun: {
     params: z.strictObject({ ...runRequestFields, ...sourceWorkspaceField, history: z.boolean() }),

@@ -57,7 +57,7 @@ export function guardSupervisorWithConsent(
     },
     prepare: (spec) => {
       check(spec)
-      supervisor.prepare(spec)
+      return supervisor.prepare(spec)
     },
     prepareGrading: (solution) => {
       check(solution)

@@ -17,6 +17,7 @@ import { DesignService } from '../labs/design-service.ts'
 import { LabService, type LabServiceOptions } from '../labs/lab-service.ts'
 import { PreparedRuns } from '../labs/prepared-runs.ts'
 import { SearchService } from '../labs/search-service.ts'
+import { warmUpForEdit } from '../labs/warm-up-for-edit.ts'
 import { LiveRuns } from '../live-runs.ts'
 import type { ReplayOpenQueue } from '../replay-open-queue.ts'
 import { RunManager } from '../run-manager.ts'
@@ -135,19 +136,14 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
         caller,
       )
     },
-    prepareLab: ({ lab: id }) => {
+    prepareLab: async ({ lab: id, editing }) => {
       const lab = options.catalogue.shipped(id)
       const [first] = (lab && options.catalogue.getCachedDescription(lab))?.scenarios ?? []
       if (lab === null || first === undefined || process.env.ORRERY_COLD) return {}
-      const { id: scenario, variant, seed } = first
-      options.supervisor.prepare({
-        lab: lab.files,
-        scenario,
-        variant,
-        seed,
-        knobs: {},
-        history: true,
-      })
+      const { scenario, variant } = editing ?? { scenario: first.id, variant: first.variant }
+      const spec = { lab: lab.files, scenario, variant, seed: first.seed, knobs: {}, history: true }
+      if (editing) await warmUpForEdit(options.supervisor, spec, editing.file)
+      else void options.supervisor.prepare(spec)
       return {}
     },
     prepareRun: async (params) => {

@@ -76,14 +76,15 @@ function compileProgram(
     return buildLinkedProgram(file, service, {
       files: Object.keys(files),
       modules: Object.keys(modules),
-      compileModule: (name) =>
-        compileImportedModule(
-          name,
-          modules[name]!,
-          ranges.find((range) => range.file === name)!,
-          isMetered,
-          getProbeLevel(name),
-        ),
+      compileModule: (name) => {
+        const range = ranges.find((other) => other.file === name)!
+        const level = getProbeLevel(name)
+        // Several services import the same modules, and an edit leaves most of them unchanged.
+        const moduleName = `module:${isMetered}:${level}:${range.offset}:${name}`
+        return compileCached(moduleName, modules[name]!, (_, text) =>
+          compileImportedModule(name, text, range, isMetered, level),
+        )
+      },
       findLibrary: realm.findLibrary,
     })
   })

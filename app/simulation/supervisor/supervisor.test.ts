@@ -164,16 +164,21 @@ describe('keeping processes ready', () => {
     expect(processes[0]!.sent.map(({ run }) => run)).toEqual([first.id, first.id, third.id])
   })
 
-  test('prepares a lab only while idle, and stops the preparation for a job', () => {
+  test('prepares a lab only while idle, and stops the preparation for a job', async () => {
     const { processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })
-    supervisor.prepare(spec)
+    const interrupted = supervisor.prepare(spec)
     supervisor.run(spec)
-    supervisor.prepare(spec)
+    expect(await supervisor.prepare(spec)).toBe(false)
     processes[0]!.report(progress(1, 'running'))
     processes[0]!.report(done(1, stopped))
     expect(listCommands(processes[0]!)).toEqual(['run', 'stop', 'run'])
     expect(processes).toHaveLength(1)
+    expect(await interrupted).toBe(false)
+    processes[0]!.report(done(2))
+    const finished = supervisor.prepare(spec)
+    processes[0]!.report(done(3))
+    expect(await finished).toBe(true)
   })
 
   test.each([

@@ -112,9 +112,9 @@ export interface Supervisor {
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport>
   /**
    * Executes a run and discards it, so that the lab's code and databases are ready for later runs.
-   * It does nothing while there is a job, and any new job stops it.
+   * It does nothing while there is a job, and any new job stops it. Resolves to whether it finished.
    */
-  prepare(spec: RunSpec): void
+  prepare(spec: RunSpec): Promise<boolean>
   /**
    * Executes the trials of an exercise's reference solution after a short delay, so that a later
    * submission needs only its own runs. If `processes` allows it, a long exercise also leaves a
@@ -281,10 +281,13 @@ class ProcessSupervisor implements Supervisor {
     return this.#submit(command, () => {}).done as Promise<LabDescribedReport>
   }
 
-  prepare(spec: RunSpec): void {
-    if (this.#closed || this.#isBusy()) return
+  async prepare(spec: RunSpec): Promise<boolean> {
+    if (this.#closed || this.#isBusy()) return false
     const command = { type: 'run', run: this.#nextRun++, spec } as const
-    this.#assign(new LabProcessJob(command, () => {}, { isPreparation: true }))
+    const job = new LabProcessJob(command, () => {}, { isPreparation: true })
+    this.#assign(job)
+    const report = await job.done
+    return job.stopping === null && didJobEndCleanly(report)
   }
 
   prepareGrading(solution: ExerciseSubmission): void {
@@ -401,7 +404,7 @@ class ProcessSupervisor implements Supervisor {
     const kept = last !== undefined && last.memoryMb <= maxIdleMemoryMb ? last : null
     for (const slot of [...this.#slots]) if (slot !== kept) this.#remove(slot)
     this.#addSpares()
-    if (kept === null && this.#lastRunSpec !== null) this.prepare(this.#lastRunSpec)
+    if (kept === null && this.#lastRunSpec !== null) void this.prepare(this.#lastRunSpec)
     this.#cancelIdleTimer = this.#options.clock.after(keepLastProcessMs, () => {
       if (this.#isBusy()) return this.#restartIdleTimer()
       this.#cancelSpare()

@@ -20,7 +20,7 @@ import {
   useIsResultPanelOpen,
 } from '../../workspace/current-run/result-panel-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
-import { prepareLab } from '../../workspace/run-history/prepare-run.ts'
+import { prepareFirstEdit } from '../../workspace/run-history/prepare-run.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
 import { ResultSummary, VerdictIcon } from './ResultSummary.tsx'
 import { RunOutput, useRunOutput } from './RunOutput.tsx'
@@ -96,8 +96,7 @@ function ResultPanel({ isOpen, findings, experiment }: PanelProps & { isOpen: bo
   const isEditing = useStore(labStore, ({ variant }) => variant === userVariant)
   const isFirstEdit = isEditing && isOutdated && !isOwnCode
   useEffect(() => {
-    // The lab's first runs are slow, so one of them executes while the learner types.
-    if (isFirstEdit) void prepareLab(lab)
+    if (isFirstEdit) void prepareFirstEdit()
   }, [isFirstEdit, lab])
   const tabs: Record<ResultTab, { badge?: ReactNode; content: ReactNode }> = {
     result: {
