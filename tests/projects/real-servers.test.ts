@@ -112,6 +112,17 @@ describe.skipIf(!canRun)('an exported project', () => {
     }
   }
 
+  test('stops and names AMQP_URL if the broker refuses the login', async () => {
+    const url = new URL(servers.urls.amqp)
+    url.password = 'mistyped'
+    const env = { AMQP_URL: url.href, FIRST_PORT: String((await findFreePorts(1))[0]) }
+    const { project } = await prepare('transactional-outbox', {}, env)
+    await expect(project.run('node support/start.ts shipping')).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('RabbitMQ refused the login. Set AMQP_URL'),
+    })
+  })
+
   test.each(Object.entries(expectedEffects))(
     '%s answers the requests of its README',
     async (id, expected) => {

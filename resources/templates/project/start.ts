@@ -42,7 +42,10 @@ function createEnvironment(instance: Instance): NodeJS.ProcessEnv {
 
 function start(instance: Instance): void {
   if (isStopping) return
-  const print = (line: string): void => console.log(`${instance.name} | ${line}`)
+  const print = (line: string): void => {
+    console.log(`${instance.name} | ${line}`)
+    if (line.includes('ACCESS_REFUSED - Login was refused')) stopForBrokerLogin()
+  }
   const child = spawn(process.execPath, instance.command, { env: createEnvironment(instance) })
   children.add(child)
   print(instance.portOffset === undefined ? 'Starting.' : `Starting on port ${getPort(instance)}.`)
@@ -61,6 +64,15 @@ function stop(): void {
     child.kill('SIGTERM')
     setTimeout(() => child.kill('SIGKILL'), 10_000).unref()
   }
+}
+
+/** A restart cannot correct a wrong password. */
+function stopForBrokerLogin(): void {
+  if (isStopping) return
+  const advice = 'Set AMQP_URL to that of your broker, such as amqp://guest:guest@127.0.0.1:5672.'
+  process.on('exit', () => console.error(`RabbitMQ refused the login. ${advice}`))
+  process.exitCode = 1
+  stop()
 }
 
 const names = process.argv.slice(2)
