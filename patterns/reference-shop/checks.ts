@@ -118,7 +118,10 @@ export function findWrongPrices(run: Run): Witness[] {
     const expected = (quantity * product.cents * (100 - (percentOff[coupon] ?? 0))) / 100
     const { orderId: subject, cents } = http.request.json
     if (cents === expected) return []
-    const because = `the charge for ${subject} is ${formatCents(cents)}; expected ${formatCents(expected)}`
+    const discount = percentOff[coupon]
+      ? ` with the coupon ${coupon} (${percentOff[coupon]}% off)`
+      : ''
+    const because = `the charge for ${subject} is ${formatCents(cents)}; expected ${formatCents(expected)}${discount}`
     return { event, subject, because, requirement: coupon ? 'with-coupon' : 'without-coupon' }
   })
 }

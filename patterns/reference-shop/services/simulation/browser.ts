@@ -38,6 +38,7 @@ handle('buy', async ({ customerId, productId, quantity, coupon, paymentMethod, k
   const session = await signIn(customerId)
   await send('GET', `/products/${productId}`, {})
   const cart = await send('PUT', `/cart/${productId}`, session, { quantity, coupon })
+  if (cart.error) return cart
   const checkout = { revision: cart.revision, paymentMethod, address: `Locker ${customerId}` }
   return send('POST', '/orders', { ...session, 'idempotency-key': key }, checkout)
 })
