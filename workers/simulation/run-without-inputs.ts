@@ -101,9 +101,12 @@ export function describeInputEffects(
     return { checks: attributeChecksToInputs({ ...copy, checks }, baseline?.checks ?? [], false) }
   }
   if (baseline === null) return { checks: outcome.checks }
+  const checks = attributeChecksToInputs(copy, baseline.checks, hasScenarioTraffic(faults))
+  // A run that ended early lacks its later faults, whatever the inputs did.
+  if (getRunAbortProblem(outcome) !== null) return { checks }
   const moved = findMovedFaults(baseline.faults, listFaultTimes(session.reader()))
   return {
-    checks: attributeChecksToInputs(copy, baseline.checks, hasScenarioTraffic(faults)),
+    checks,
     // A link can also duplicate messages at random, which is no fault of the scenario.
     movedFaults: moved.filter(({ kind }) => faults.some((fault) => fault.kind === kind)),
   }

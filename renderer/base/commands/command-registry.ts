@@ -103,6 +103,8 @@ export function listenForShortcuts(): () => void {
     // On a whiteboard, a word that misses its field must not open the instruments of a lab.
     const isLetter = /^(Shift\+)?[a-z]$/i.test(chord)
     if (isLetter && document.querySelector('[data-letter-shortcuts=off]')) return
+    // The same applies to the space between the fields of a form.
+    if (isLetter && target.closest('[data-letter-shortcuts=outside]')) return
     const action = findCommandForChord(commandTable, chord, {
       typing: target.closest(textInputSelector) !== null,
       taken: event.defaultPrevented || isHandledByControl(target, chord),

@@ -11,6 +11,7 @@ import { Select } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import {
+  hasMalformedJson,
   type InputForm,
   listFormParts,
   readCurlCommand,
@@ -49,6 +50,11 @@ export function InputEditor({ form, selected, examples, sendNow }: InputEditorPr
     'aria-label': label,
     placeholder: label,
     spellCheck: false,
+    // The shortcut for Run would otherwise ignore what the learner has typed here.
+    'data-chords': selected === undefined || isChanged ? 'Mod+Enter' : undefined,
+    onKeyDown: (event: KeyboardEvent) => {
+      if (name === 'text' || event.ctrlKey || event.metaKey) sendOnEnter(event)
+    },
     value: form[name],
     onChange: ({ target }: { target: { value: string } }) => change({ [name]: target.value }),
   })
@@ -98,7 +104,7 @@ export function InputEditor({ form, selected, examples, sendNow }: InputEditorPr
             startNewInput(examples[forms.findIndex((it) => getTarget(it) === value)])
           }
         />
-        <textarea {...bind('text', t('send.text', { field }))} rows={1} onKeyDown={sendOnEnter} />
+        <textarea {...bind('text', t('send.text', { field }))} rows={1} />
         {ownExamples.length > 1 && (
           <Menu
             align="end"
@@ -168,6 +174,8 @@ export function InputEditor({ form, selected, examples, sendNow }: InputEditorPr
           </Button>
         )}
       </div>
+      {hasMalformedJson(form) && <p className="dim">{t('send.malformedJson')}</p>}
+      {isChanged && <p className="dim">{t('send.notSent')}</p>}
       {problem && (
         <p className="send-problem" role="alert">
           {problem}

@@ -30,7 +30,8 @@ const formatFullStatus = (response: InputResponse): string =>
 export function InputOutcome({ id }: { id: string }) {
   const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
   const refusal = useRun(
-    ({ refused, problem, result }) => refused?.problem ?? (result?.inputs ? null : problem),
+    ({ refused, problem, result }) =>
+      refused?.problem ?? (result?.inputs && problem?.code !== 'stopped' ? null : problem),
   )
   const changes = useStore(sendStore, (state) => state.changes)
   const [copy, setCopy] = useState('0')

@@ -79,7 +79,7 @@ export function SendPane() {
           </ToggleSwitch>
         )}
       </div>
-      <div className="send-detail" ref={detail}>
+      <div className="send-detail" ref={detail} tabIndex={-1} data-letter-shortcuts="outside">
         <InputEditor
           form={form ?? toInputForm(selected?.input ?? examples[0]!)}
           selected={selected}

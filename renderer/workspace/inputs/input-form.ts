@@ -42,6 +42,17 @@ export function listFormParts({ field, text }: InputForm): {
   return { hasBody: http?.method !== 'GET' && http?.method !== 'HEAD', hasHeaders: http !== null }
 }
 
+/** Such a body can still be sent, because a learner may want to see how a service handles it. */
+export function hasMalformedJson(form: InputForm): boolean {
+  if (!listFormParts(form).hasBody || !/^\s*[{[]/.test(form.body)) return false
+  try {
+    JSON.parse(form.body)
+    return false
+  } catch {
+    return true
+  }
+}
+
 /** Returns the reason if the form cannot be sent. */
 export function readInputForm(form: InputForm): InputDraft | string {
   const { field, to, body, key, messageId, count } = form

@@ -111,7 +111,7 @@ export function sendCall(context: InputContext, { to, method, body = '' }: UserI
     if (body.trim() !== '') payload = JSON.parse(body)
   } catch {
     throw new InvalidInputError(
-      'The body is not valid JSON, which an SDK handler needs. Write it as in {"id": "a-1"}.',
+      'The body is not valid JSON, which this handler needs. Write it as in {"id": "a-1"}.',
     )
   }
   send(context, to, method!.trim(), payload)
