@@ -102,9 +102,22 @@ test('explains an exception, shows the output, and draws the repaired system', a
   await page.keyboard.press('ControlOrMeta+Enter')
   const repaired = page.getByRole('region', { name: 'Repaired system' })
   await expect(repaired.locator('figcaption')).toContainText(/your code/i, { timeout: 60_000 })
+  await expect(repaired.getByRole('slider')).not.toHaveValue('0')
   await expect(result.getByRole('region', { name: 'Output' })).toContainText('received')
   await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('is not awaited')
   await expect(result.getByRole('button', { name: 'Back to my code' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(repaired).toHaveCount(0)
+})
+
+test('a warm-up also shows the values of a line that should have been removed', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#message-queue?layout=solve', { viewport })
+  const panes = new AppPageObject(page)
+  await panes.lines.locator('.view-line', { hasText: 'JSON.parse' }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText('\nchannel.ack(message)')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(panes.lines).toContainText(/(ack\(\{.*){2}/, { timeout: 60_000 })
 })

@@ -225,7 +225,7 @@ function describeInjection(
     return {
       id,
       ...(alias && { alias }),
-      value: `${value} ${inflectUnit(Number(value), unit)}`.trim(),
+      value: `${value} ${unit === '1/s' ? 'per second' : inflectUnit(Number(value), unit)}`.trim(),
     }
   })
   const groups = new Map<string, InjectedFault>()

@@ -14,8 +14,10 @@ export function SolvedFigure({ state }: { state: ExerciseState }) {
   useEffect(() => {
     // The moment of a lesson or of an earlier failure would stop the figure before the outcome.
     figureCueStore.set({ cue: null })
-    if (showsAttempt) runStore.seek(runStore.state.rows)
-    else startPresetRun({ ...state.exercise, variant: userVariant })
+    const { phase, reader } = runStore.state
+    if (!showsAttempt) startPresetRun({ ...state.exercise, variant: userVariant })
+    // A run that is still executing moves to its end by itself.
+    else if (phase === 'done') runStore.seek(reader.count)
   }, [])
   return (
     <section className="solve-moment" aria-label={t('exercise.repairedSystem')} data-pane="run">

@@ -33,7 +33,8 @@ export interface FailureValues {
   readonly isOutdated: boolean
   /**
    * In a warm-up or an incident, only the changed lines have values, until the user asks for more.
-   * A failed check therefore does not move the editor to the cause of an incident.
+   * A failed check therefore does not move the editor to the cause of an incident. A warm-up adds
+   * the line that the failed check points to.
    */
   readonly isBrief: boolean
   readonly showDetails: () => void
@@ -88,12 +89,18 @@ export function useFailureValues(
       ({ file, source }) => (readFile(file) ?? source) !== source,
     ) ?? false
   const site = recording && step >= 0 ? recording.run.steps.site(step) : null
-  const changed = useMemo(
-    () => (recording ? listChangedLines(recording.run.steps, getStartingFiles(state)) : []),
-    [recording],
-  )
+  const briefLines = useMemo((): readonly SourceLocation[] => {
+    if (recording === null) return []
+    const { steps } = recording.run
+    const changed = listChangedLines(steps, getStartingFiles(state))
+    if (isIncident || changed.length === 0 || event === 0) return changed
+    // The mistake can be a line that the learner should have removed.
+    const { trace } = steps
+    const file = trace.module(event) ?? `${trace.lane(trace.instance(event)).service}.ts`
+    return [...changed, { file, line: trace.line(event) }]
+  }, [recording])
   const isShown = (file: string, line: number): boolean =>
-    !isBrief || changed.some((other) => other.file === file && other.line === line)
+    !isBrief || briefLines.some((other) => other.file === file && other.line === line)
   useEffect(() => {
     if (site === null || isOutdated || readFile(site.file) === undefined) return
     if (!isShown(site.file, site.line)) return
