@@ -185,6 +185,7 @@ function FileMenu({
         {t('editor.newFileMenuItem')}
       </MenuItem>
       <SystemMenuItems />
+      <MenuItem onSelect={() => runCommand('restore-code')}>{t('backups.open')}</MenuItem>
       {!state.contents?.challenge && (
         <MenuItem onSelect={() => runCommand('export-project')}>{t('project.menuItem')}</MenuItem>
       )}

@@ -23,11 +23,16 @@ export function useEditorFollowsRun(): void {
     let timer: ReturnType<typeof setTimeout> | undefined
     /** The last run that had finished loading. The cursor of a newer one moves by itself. */
     let loadedTrace = runStore.state.result === null ? null : runStore.state.reader
+    /** The end of a figure that was already playing must not replace the file that is being read. */
+    let isEarlierPlayback = runStore.state.interval !== null
     const follow = () => {
       const { playing, phase, reader, rows, cover } = runStore.state
       if (playing || phase === 'starting' || phase === 'running') return
       const isNewRun = reader !== loadedTrace
       if (rows === reader.count || cover !== null) loadedTrace = reader
+      const hasMovedByItself = isEarlierPlayback && !isNewRun
+      isEarlierPlayback = false
+      if (hasMovedByItself && isCodeTabShown()) return
       const { comparedVariant, isFilePinned } = labStore.get()
       const isBusy = editorPositionStore.get().focused || comparedVariant !== null
       // The editor of an excerpt stays at the edit when the user switches between the runs.
