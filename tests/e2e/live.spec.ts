@@ -70,3 +70,45 @@ test('repeated reads share a row, and quitting saves the recording', async ({ or
   expect(saved).toHaveLength(1)
   expect(readFileSync(path.join(replays, saved[0]!), 'utf8')).toContain('mine-1')
 })
+
+test('a reader takes their own route live in the shop, and returns to the lesson', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#reference-shop')
+  const panes = new AppPageObject(page)
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
+  const showCode = () => page.locator('.read-tabs').getByText('Code', { exact: true }).click()
+  await expect(page.locator('figure[data-run]')).toBeVisible({ timeout: 60_000 })
+  await showCode()
+  await page.locator('.current-file').click()
+  await expect(page.getByRole('menuitem', { name: 'Restore a backup…' })).toBeAttached()
+  await page.getByRole('menuitemradio', { name: /^gateway\.ts/ }).click()
+  await page.locator('.code-view').click()
+  const file = path.join(e2eRepositoryRoot, 'patterns/reference-shop/services/gateway.ts')
+  await panes.pasteFile(`${readFileSync(file, 'utf8')}app.post('/ping', (c) => c.text('pong'))`)
+  await expect(page.locator('.excerpt-head')).toContainText('Your code')
+  await press('Try it live')
+
+  const buy = await page.locator('.live-command pre', { hasText: '/buy' }).innerText()
+  const login = /http\S+/.exec(await page.getByText('To call the gateway').innerText())![0]
+  const headers = { authorization: `Bearer ${(await (await fetch(login)).json()).token}` }
+  expect((await fetch(new URL('/cart', login), { headers })).status).toBe(200)
+  expect(await runShell(buy.replace('lamp', 'lmap'))).toContain('There is no such product.')
+  expect(await runShell(buy.replace('lamp', 'mug'))).toContain('orderId')
+  expect(await (await fetch(new URL('/ping', login), { method: 'POST' })).text()).toBe('pong')
+  await expect(page.getByRole('list', { name: 'Activity' })).toContainText('POST /ping')
+  await expect(page.getByRole('figure')).toContainText('o-101 shipped')
+
+  await press('Stop and step through')
+  await expect(page.getByRole('region', { name: 'Trace' })).toContainText('POST /ping')
+  await panes.show('Code')
+  await page.getByRole('tab', { name: 'Result' }).click()
+  await expect(page.locator('.result-verdict')).toHaveText('No check fails in the live recording.')
+  await panes.showLayout('Read')
+  await expect(page.getByRole('figure')).toContainText('One order')
+  await showCode()
+  await press('Continue editing')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.locator('.edit-outcome')).toContainText(/other scenarios/i)
+  await expect(page.locator('.result-verdict')).toContainText('in the scenario “One order”')
+})

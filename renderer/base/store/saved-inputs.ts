@@ -36,6 +36,11 @@ export function getInputKey(input: Fault): string {
 export const isLiveRecordingOpen = (): boolean =>
   findLiveRecording(runSettingsStore.get().openedInputs) !== undefined
 
+/** Makes the next run use the scenario and the saved inputs again. */
+export function forgetLiveRecording(): void {
+  runSettingsStore.set({ openedInputs: [], knobs: {}, withoutScenarioFaults: false })
+}
+
 const openedIds = new WeakMap<Fault, string>()
 
 /** Lists the saved inputs of the workspace, and any further ones of a run that the user opened. */

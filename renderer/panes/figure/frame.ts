@@ -57,8 +57,14 @@ export class FigureRun {
     const { reader } = this
     if (event < 1 || event > reader.count) return 0
     // A figure follows an input from its first row, which does not name its own request.
-    const isInput = reader.lane(reader.instance(event)).name === inputLaneName
-    return reader.request(event) || (isInput ? event : 0)
+    return reader.request(event) || (this.isInput(event) ? event : 0)
+  }
+
+  /** Returns whether the user sent this event. */
+  isInput(event: number): boolean {
+    const { reader } = this
+    if (event < 1 || event > reader.count) return false
+    return reader.lane(reader.instance(event)).name === inputLaneName
   }
 
   /** Returns the name of the machine on which an event occurred. */

@@ -97,7 +97,8 @@ export function ResultSummary(props: {
       {result && status !== 'aborted' && status !== 'refused' && (
         <>
           <CheckFindings
-            checks={result.checks}
+            // The divergence above is the reason for all checks that were not evaluated.
+            checks={result.live?.divergence ? result.checks.filter(isCheckViolated) : result.checks}
             original={comparison?.original.result.checks}
             verdict={verdict?.isOfDisplayedRun ? verdict : undefined}
           />
@@ -124,7 +125,8 @@ function describeVerdict(status: RunStatus, result: RunResult | null): string {
   const counted =
     status === 'failed' ? checks.filter(isCheckViolated) : listUnevaluatedChecks(checks)
   const title = findOpenLabScenario(scenario)?.title ?? scenario
-  return t('result.verdict', { status, count: counted.length, scenario: title })
+  const source = result.live ? 'live' : 'scenario'
+  return t('result.verdict', { source, status, count: counted.length, scenario: title })
 }
 
 /** Checks can pass because no request succeeded, so a new error withholds the check mark. */

@@ -47,6 +47,7 @@ export function ConnectPane({ access, shell }: { access: LiveAccess; shell: Shel
       {steps.map((step, index) => (
         <Step key={index} {...{ step, access, shell }} number={index + 1} />
       ))}
+      {page && <p className="dim">{t('live.login', { url: new URL('/login.json', page).href })}</p>}
       {queue !== undefined && (
         <>
           <Command title={t('live.consumer')} command={amqp} />

@@ -48,7 +48,7 @@ function LiveSendForm({ access }: { access: LiveAccess }) {
     return [...listAddedRoutes(known), ...known, ...listRunExamples(runStore.state)]
   }, [access])
   return (
-    <div className="send-detail">
+    <div className="send-detail" tabIndex={-1} data-letter-shortcuts="outside">
       <InputEditor
         form={form ?? toInputForm(examples[0]!)}
         selected={undefined}

@@ -3,6 +3,7 @@
 import { useEffect } from 'react'
 import { isCodeTabShown } from '../../base/store/code-tab.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { forgetLiveRecording, isLiveRecordingOpen } from '../../base/store/saved-inputs.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import {
   readingPositionStore,
@@ -12,10 +13,11 @@ import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { closeSuggestion } from './close-suggestion.ts'
 
-/** The lesson describes the shipped code, so a run of the user's code does not stay. */
+/** The lesson describes the shipped code, so neither an edited run nor a live recording stays. */
 function returnFigureToLesson(): void {
   closeSuggestion()
-  if (runStore.state.spec?.code !== undefined) runStore.clear()
+  if (runStore.state.spec?.code !== undefined || isLiveRecordingOpen()) runStore.clear()
+  if (isLiveRecordingOpen()) forgetLiveRecording()
   resumeLessonFollowMode()
 }
 

@@ -10,8 +10,10 @@ import { openLab } from '../../base/store/open-lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
-import { patternVariantName } from '../../base/store/variant-files.ts'
+import { forgetLiveRecording } from '../../base/store/saved-inputs.ts'
+import { patternVariantName, userVariant } from '../../base/store/variant-files.ts'
 import { showWindowView } from '../../base/store/window-view.ts'
+import { findVariantEdits } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { isRunLive } from '../current-run/run-state.ts'
@@ -59,11 +61,15 @@ export function goLive(): void {
 
 /** Opens the walk-through of the open lab, which was written for its pattern and first scenario. */
 export async function startWalkThrough(): Promise<void> {
-  const { id: lab, isEmbedded, contents } = labStore.get()
+  const { id: lab, isEmbedded, contents, variant, workspace } = labStore.get()
   const scenario = contents?.summary.description?.scenarios[0]
   if (lab === null || scenario === undefined) return
+  const showsEdits = variant === userVariant
+  const keepsEdits =
+    showsEdits && !isEmbedded && findVariantEdits(labStore.get(), patternVariantName) === workspace
   if (isEmbedded) await openLab({ lab, layout: 'explore' })
-  showVariant(patternVariantName)
+  if (!keepsEdits) showVariant(patternVariantName)
+  if (showsEdits && !keepsEdits) showNotice(t('live.withoutEdits'))
   runSettingsStore.set({ scenario: scenario.id, seed: scenario.seed, knobs: {} })
   goLive()
 }
@@ -95,7 +101,7 @@ export function stopAndStepThrough(wantedEvent?: number): void {
 
 /** Returns from the recording of a live run to the scenario. */
 export function closeLiveRecording(): void {
-  runSettingsStore.set({ openedInputs: [], knobs: {}, withoutScenarioFaults: false })
+  forgetLiveRecording()
   startNextRun()
 }
 

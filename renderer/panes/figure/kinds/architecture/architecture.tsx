@@ -42,10 +42,15 @@ export const architecture: FigureKind<ArchitectureData> = {
 function chooseRoute({ routes }: ArchitectureData, run: FigureRun, focusEvent: number) {
   // The last event stands for the result as a whole.
   const request = focusEvent < run.reader.count ? run.getRequest(focusEvent) : 0
+  // An input that has no route, such as one with a mistyped path, leaves the previous one in view.
+  const earlierInputs = routes
+    .filter(({ event }) => run.isInput(focusEvent) && run.isInput(event) && event < focusEvent)
+    .sort((a, b) => a.event - b.event)
   return (
     // The row that starts a request has no request ID.
     routes.find(({ event }) => event === focusEvent) ??
     routes.find(({ event }) => request > 0 && run.getRequest(event) === request) ??
+    earlierInputs.at(-1) ??
     routes.find(({ rows }) => rows.some(({ isWrong }) => isWrong)) ??
     routes[0]
   )

@@ -75,8 +75,13 @@ export function findOutcomeConditions(
     conditions.push(share > 0 ? { kind: 'errors', share } : { kind: 'lateErrors', count: errors })
   }
   if (rejections > 0) {
-    const row = Math.max(...lanes.map((lane) => activity.findLastRejection(lane, window.row)))
-    const status = readHttpResponse(trace, row)?.status ?? 400
+    const statuses = new Set<number>()
+    for (const lane of lanes) {
+      let row = activity.findLastRejection(lane, window.row)
+      for (; row > window.startRow; row = activity.findLastRejection(lane, row - 1))
+        statuses.add(readHttpResponse(trace, row)?.status ?? 400)
+    }
+    const status = statuses.size === 1 ? [...statuses][0]! : '4xx'
     conditions.push({ kind: 'rejections', share: rejections / total, status })
   }
   return rejections > errors ? conditions.reverse() : conditions
