@@ -180,3 +180,15 @@ test("resolves a load's scale from the run, the scenario, or the parameter's def
   expect(resolveLoadScale(lab, { scenario: 'peak' }, 'admin')).toBe(1)
   expect(scaleRate(3_008, 100)).toBe(300_000)
 })
+
+test('names a status only if every rejection has it', () => {
+  const { listBadges } = createMap(`
+    load users · service api
+    0 users arrive →api "GET /a"
+    0 api reply →users "GET /a" <1 #1 =1 ${response(404)}
+    1 users arrive →api "GET /a"
+    1 api reply →users "GET /a" <3 #3 =3 ${response(401)}
+  `)
+  expect(listBadges(2)).toContain('api: 100% rejected (404)')
+  expect(listBadges(4)).toContain('api: 100% rejected (4xx)')
+})
