@@ -212,15 +212,3 @@ test('without a server, the pass of a design is provisional', { tags: 'slow' }, 
   const submitted = await orrery('challenge submit ticket-sale design --require-race-tests')
   expect(submitted).toMatchObject({ code: 4, out: expect.stringContaining('provisional') })
 })
-
-test('without a server, a design counts its omitted race tests', { tags: 'slow' }, async () => {
-  vi.stubEnv('ORRERY_POSTGRES', '')
-  vi.stubEnv('ORRERY_SYSTEM_POSTGRES', '0')
-  vi.stubEnv('XDG_CACHE_HOME', cwd)
-  await orrery('challenge reference news-feed feed --stage 4')
-  const { code, out } = await orrery(
-    'challenge submit news-feed feed --stage 4 --json --require-race-tests',
-  )
-  expect(JSON.parse(out)).toMatchObject({ passed: true, omittedRaceTests: expect.any(Number) })
-  expect(code).toBe(4)
-})

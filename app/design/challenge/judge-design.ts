@@ -232,7 +232,6 @@ function collectFindings(
     }
   }
   const executed = runs.filter(({ status }) => status !== 'no-server')
-  const omittedRaces = runs.filter(({ status, faults }) => status === 'no-server' && faults)
   const warnings = listWarnings(executed)
   const results = executed.flatMap(({ problem, report }) => (problem ? [] : report.result))
   const omitted = results.reduce(
@@ -244,7 +243,6 @@ function collectFindings(
     requirements,
     ...(spec.promises && { promises: listPromiseResults(spec, trials, requirements, results) }),
     ...(omitted > 0 && { omittedProbes: omitted }),
-    ...(omittedRaces.length > 0 && { omittedRaceTests: omittedRaces.length }),
     bottleneck: bottleneck?.text ?? null,
     ...(overload && { overload }),
     ...(cause && { cause }),

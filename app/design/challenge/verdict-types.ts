@@ -91,8 +91,6 @@ export interface DesignVerdict {
   readonly complete: boolean
   /** Present if the design passed without its race tests. */
   readonly provisional?: true
-  /** Present if repetitions of passed trials with overlapping transactions had no server. */
-  readonly omittedRaceTests?: number
   /** Null if `system.ts` is invalid. */
   readonly bill: number | null
   readonly requirements: readonly RequirementResult[]

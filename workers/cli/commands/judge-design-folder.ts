@@ -23,9 +23,6 @@ import { readBoardOrDesign } from '../read-design-folder.ts'
 import { assertKnownName, type CliCommandContext } from '../resolve-run-arguments.ts'
 import { selectChallengeRevision } from '../select-challenge-revision.ts'
 
-const omittedRacesNotice =
-  'Races between transactions were not tested, because no PostgreSQL server was found. To set one up, run `orrery postgres install`.'
-
 /** Returns the exit code. Without `--fail-on-violation`, it is 0 for a design that fails. */
 export async function judgeDesignFolder(
   context: CliCommandContext,
@@ -78,7 +75,6 @@ export async function judgeDesignFolder(
       `${challenge.spec.title}, stage ${verdict.stage}`,
       ...formatDesignVerdict(terminal, challenge, verdict, args.folder, failure),
       ...details,
-      ...(verdict.omittedRaceTests ? [omittedRacesNotice] : []),
       terminal.style(verdict.passed ? 'green' : 'red', formatConclusion(verdict, args)),
     )
   }
@@ -90,8 +86,6 @@ export async function judgeDesignFolder(
     const gaps = new Set(verdict.requirements.flatMap(({ reason }) => reason ?? []))
     return reportVerdict(terminal, { violations: [], gaps: [...gaps] })
   }
-  if (args.requireRaceTests && verdict.passed && verdict.omittedRaceTests)
-    return reportVerdict(terminal, { violations: [], gaps: [omittedRacesNotice] })
   if (!args.failOnViolation) return 0
   return verdict.passed ? (verdict.complete ? 0 : 4) : 3
 }
