@@ -12,23 +12,32 @@ export const restoreName = (names: readonly NameChange[], current: string): stri
 
 /**
  * Adds a row's renamed columns under their original names. Reading a removed one calls `onMissing`.
+ * A check that copies a row must notice that column too, whereas a view tests for an optional one
+ * with `Object.hasOwn`, so `removedAs` says which kind of property it becomes.
  */
 export function restoreColumns<Row>(
   names: readonly NameChange[],
   table: string,
   row: Row,
   onMissing: (column: string) => void,
+  removedAs: 'own' | 'inherited' = 'own',
 ): Row {
   const absent = names.filter((it) => it.table === table && !Object.hasOwn(row!, it.name))
   if (absent.length === 0) return row
   const copy = { ...row } as Record<string, unknown>
+  const removed = removedAs === 'own' ? copy : {}
+  if (removed !== copy) Object.setPrototypeOf(copy, removed)
   for (const { name, newName } of absent) {
-    if (Object.hasOwn(copy, name)) continue
+    if (Object.hasOwn(copy, name) || Object.hasOwn(removed, name)) continue
     if (newName !== undefined && Object.hasOwn(copy, newName)) {
       copy[name] = copy[newName]
       // A check that compares whole rows must see each column once.
       Object.defineProperty(copy, newName, { enumerable: false })
-    } else Object.defineProperty(copy, name, { enumerable: true, get: () => onMissing(name) })
+    } else
+      Object.defineProperty(removed, name, {
+        enumerable: removed === copy,
+        get: () => onMissing(name),
+      })
   }
   return copy as Row
 }

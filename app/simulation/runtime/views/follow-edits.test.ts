@@ -67,6 +67,12 @@ test('a view is not drawn if its data might be stored elsewhere', () => {
   ])
 })
 
+test('a view can test for a removed column with Object.hasOwn', () => {
+  const hasStatus = (run: ViewRun) =>
+    Object.hasOwn(run.rowChanges('a', 'decisions')[0]!.row, 'status')
+  expect(draw(['status text,', ''], hasStatus, { columns: ['id'] })).toEqual(['false'])
+})
+
 test('a setting is labeled after an edit, and it is unknown if the code no longer reads it', () => {
   const readTtl = (run: ViewRun) => run.setting('ttlMs')
   expect(draw(["knob('ttlMs')", '10'], readTtl)).toEqual(['undefined', 'unknownSetting'])

@@ -38,8 +38,12 @@ export function followEdits(
   }
 
   const restoreRow = <Row>(table: string, row: Row): Row =>
-    restoreColumns(changes.names, table, row, (column) =>
-      addNote({ code: 'removedColumn', name: `${table}.${column}` }),
+    restoreColumns(
+      changes.names,
+      table,
+      row,
+      (column) => addNote({ code: 'removedColumn', name: `${table}.${column}` }),
+      'inherited',
     )
 
   const knobs = { ...run.knobs }
