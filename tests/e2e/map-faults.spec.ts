@@ -96,6 +96,8 @@ test('injects faults and restores the last run after a restart', async ({ orrery
     await page.keyboard.insertText('// before the run\n')
     await bar.getByRole('button', { name: 'Run', exact: true }).click()
     await panes.expectRunCount(6)
+    // In a window of this height, the open result takes the place of the timeline.
+    await page.getByRole('button', { name: 'Collapse the panel' }).click()
     await panes.dragTo(0.1)
     const event = await panes.event()
     await page.keyboard.press('Escape')
@@ -129,6 +131,7 @@ test('injects faults and restores the last run after a restart', async ({ orrery
     await next.open('transactional-outbox')
     await next.waitForRunEnd()
     await expect.poll(() => next.event()).toEqual(event)
+    await next.show('Checks')
     await next.zoomToWholeRun()
     await expect(getMarkers(next.page)).toHaveCount(3)
     await next.page.keyboard.press('b')
