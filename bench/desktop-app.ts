@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { chromiumFlags } from '../tests/e2e/browser.ts'
-import { DesktopTestApp } from '../tests/e2e/desktop-app.ts'
+import { DesktopTestApp, uiUrl } from '../tests/e2e/desktop-app.ts'
 import type { DesktopWindow } from '../tests/e2e/desktop-window.ts'
 import { openDisplay } from '../tests/e2e/display.ts'
 import { missingDesktopReason } from '../tests/e2e/electron.ts'
@@ -26,7 +26,9 @@ export async function withDesktopApp<T>(measure: (app: DesktopTestApp) => Promis
 
 /** Starts the app as a user does, so that its lab processes warm up, and waits for that. */
 export async function launchOnStartPage(app: DesktopTestApp): Promise<DesktopWindow> {
-  const window = await app.launch({ isCold: false })
+  // Playwright can wait forever if it attaches during the window's first navigation.
+  const window = await app.launch({ isCold: false, env: { ORRERY_BLANK_WINDOW: '1' } })
+  await window.page.goto(uiUrl)
   await window.page.locator('main a').first().waitFor()
   await window.page.waitForTimeout(6_000)
   return window

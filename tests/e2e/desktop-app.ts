@@ -20,7 +20,7 @@ import {
 } from './orrery.ts'
 import { TestProcess } from './test-process.ts'
 
-const uiUrl = 'app://orrery/index.html'
+export const uiUrl = 'app://orrery/index.html'
 const timeoutMs = 60_000
 
 export interface LaunchOptions extends StartOptions {

@@ -131,7 +131,6 @@ test('injects faults and restores the last run after a restart', async ({ orrery
     await next.open('transactional-outbox')
     await next.waitForRunEnd()
     await expect.poll(() => next.event()).toEqual(event)
-    await next.show('Checks')
     await next.zoomToWholeRun()
     await expect(getMarkers(next.page)).toHaveCount(3)
     await next.page.keyboard.press('b')

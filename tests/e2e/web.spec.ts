@@ -18,6 +18,8 @@ test('paints the page in the chosen theme before any script loads', async ({ pag
   expect(await new AppPageObject(page).isDark()).toBe(true)
 })
 
+const isTypeScriptWorker = (worker: { url(): string }) => worker.url().includes('typescript.worker')
+
 test('opens a lesson URL directly and reconnects after a restart', async ({
   page,
   orrery,
@@ -41,6 +43,11 @@ test('opens a lesson URL directly and reconnects after a restart', async ({
     await question.getByRole('button', { name: 'It is stored and shipped late' }).click()
     await expect(question).toContainText('Your answer')
     await expect.poll(() => existsSync(path.join(orrery.dataFolder, 'answers.json'))).toBe(true)
+    // This worker starts after a delay, and it cannot load while the server is down.
+    const worker =
+      page.workers().find(isTypeScriptWorker) ??
+      (await page.waitForEvent('worker', isTypeScriptWorker))
+    await worker.evaluate(() => {})
     await orrery.stop()
     await expect(page.getByText('Orrery is not responding').first()).toBeVisible()
     await expect(page).toHaveURL(`${await orrery.start()}#transactional-outbox`)
