@@ -7,12 +7,7 @@ import { findLiveRecording, type LiveCommand } from '../app/model/protocol/live-
 import type { RunDoneReport, RunSpec } from '../app/model/protocol/run-types.ts'
 import type { Supervisor } from '../app/simulation/supervisor/supervisor.ts'
 import type { LiveSettings } from '../workers/live/live-settings.ts'
-import {
-  createLivePassword,
-  type LiveRun,
-  saveLiveRun,
-  startLiveRun,
-} from '../workers/live/start-live-run.ts'
+import type { LiveRun } from '../workers/live/start-live-run.ts'
 import { forwardReport, type RunManager } from './run-manager.ts'
 
 /** The runs of one window in one lab share their addresses and their password. */
@@ -25,6 +20,9 @@ interface LiveSeat {
 
 /** This is enough to end a lab that hangs, and to save its recording. */
 const maxCloseMs = 10_000
+
+/** The listeners and `node:http` load on demand, because they would delay the app's start. */
+const loadLiveModule = () => import('../workers/live/start-live-run.ts')
 
 export class LiveRuns {
   readonly #supervisor: Supervisor
@@ -48,6 +46,7 @@ export class LiveRuns {
     settings: LiveSettings,
     caller: ApiCallerWindow,
   ): Promise<{ run: number }> {
+    const { createLivePassword, startLiveRun } = await loadLiveModule()
     const earlier = this.#seats.get(caller)
     earlier?.run?.stop()
     await earlier?.run?.done
@@ -98,6 +97,7 @@ export class LiveRuns {
     const { knobs, faults = [] } = recorded
     let isSaved = findLiveRecording(faults)!.inputs.some(({ kind }) => kind !== 'stop')
     try {
+      const { saveLiveRun } = await loadLiveModule()
       if (isSaved)
         await saveLiveRun(this.#supervisor, recorded, done, (report) =>
           this.#save(recorded, report),
