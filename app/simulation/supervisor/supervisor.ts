@@ -112,7 +112,8 @@ export interface Supervisor {
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport>
   /**
    * Executes a run and discards it, so that the lab's code and databases are ready for later runs.
-   * It does nothing while there is a job, and any new job stops it. Resolves to whether it finished.
+   * It does nothing while there is a job, and any new job stops it.
+   * Resolves to true if it finished.
    */
   prepare(spec: RunSpec): Promise<boolean>
   /**

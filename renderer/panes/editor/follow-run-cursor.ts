@@ -23,7 +23,7 @@ export function useEditorFollowsRun(): void {
     let timer: ReturnType<typeof setTimeout> | undefined
     /** The last run that had finished loading. The cursor of a newer one moves by itself. */
     let loadedTrace = runStore.state.result === null ? null : runStore.state.reader
-    /** The end of a figure that was already playing must not replace the file that is being read. */
+    /** The end of a figure that was already playing must not replace the open file. */
     let isEarlierPlayback = runStore.state.interval !== null
     const follow = () => {
       const { playing, phase, reader, rows, cover } = runStore.state
