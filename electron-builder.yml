@@ -41,8 +41,8 @@ extraResources:
     filter:
       - '**/*'
       - '!{linux,windows,icon.*}'
-  - from: docs/simulation.md
-    to: docs/simulation.md
+  - from: docs/reference/simulation.md
+    to: docs/reference/simulation.md
   # `npm run package` creates this folder if it can download the server.
   - from: dist/postgresql
     to: postgresql

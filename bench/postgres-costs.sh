@@ -4,8 +4,8 @@
 # Usage: bench/postgres-costs.sh FOLDER_OF_THE_PROGRAMS [PATTERN_OF_THE_NAMES_TO_MEASURE]
 #
 # These are the results on PostgreSQL 18 with eight clients. In parentheses are those of the model,
-# with `overlapsRoundTrips` and the example values in docs/lab-definitions.md. A transfer consists
-# of a read, two updates, and an insert.
+# with `overlapsRoundTrips` and the example values in docs/author/lab-definitions.md. A transfer
+# consists of a read, two updates, and an insert.
 #   `begin` and `commit`: 0.5 (0.4)
 #   Update by key: 2.3 (2.0)
 #   Insert of 1, 10, and 100 narrow rows with one index: 2.2, 2.7, and 6.2 (1.9, 5.2, and 38)

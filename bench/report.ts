@@ -34,7 +34,7 @@ const headlines = new Set([
 /** The generated pages, and the rows that each one shows. */
 export const resultPages: Readonly<Record<string, RowFilter>> = {
   'bench/README.md': () => true,
-  'docs/benchmarks.md': (suite, { id }) => headlines.has(`${suite}/${id}`),
+  'docs/contribute/benchmarks.md': (suite, { id }) => headlines.has(`${suite}/${id}`),
 }
 
 const resultsFile = 'bench/measurements.json'

@@ -266,7 +266,7 @@ export class LabRepository {
 
   /** Returns the Markdown page about what the simulation models. Rejects if it cannot be read. */
   simulationPage(): Promise<string> {
-    return readFile(path.join(this.folder, '..', 'docs', 'simulation.md'), 'utf8')
+    return readFile(path.join(this.folder, '..', 'docs', 'reference', 'simulation.md'), 'utf8')
   }
 
   /** Returns the cached description, if there is one. */

@@ -50,6 +50,6 @@ export function explainWindowFailure(program, { code, stderr }) {
     ]
   return [
     stderr.trim().split('\n').at(-1) || `Electron exited with code ${code} and no message.`,
-    'To download Electron again, run npm ci. See also "Troubleshooting" in docs/installing.md.',
+    'To download Electron again, run npm ci. See also "Troubleshooting" in docs/learn/installing.md.',
   ]
 }

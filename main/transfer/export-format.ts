@@ -1,4 +1,4 @@
-/** Writes and reads the export file, `orrery-data-….json`. `docs/files.md` describes the format. */
+/** Writes and reads `orrery-data-….json`, whose format `docs/reference/files.md` describes. */
 
 import { decodeTextFile, detectTextEncoding } from '../../app/analysis/formats/decode-text.ts'
 import { jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'

@@ -30,6 +30,6 @@ export function explainBuildFailure(error, platform = process.platform) {
     'The build failed, because a native module of the bundler could not be loaded.',
     ...causes.map((cause) => `  Cause: ${cause}`),
     platform === 'win32' ? blockedBindingAdvice : 'Run npm ci again, without --omit=optional.',
-    'See "Troubleshooting" in docs/installing.md.\n',
+    'See "Troubleshooting" in docs/learn/installing.md.\n',
   ].join('\n')
 }

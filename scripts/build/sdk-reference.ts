@@ -7,17 +7,17 @@ import type { ReferenceEntry } from '../../renderer/panes/sdk-reference/referenc
 
 /** The manuals in `docs/` that an author of services and labs needs. */
 const manuals = [
-  'services',
-  'lab-definitions',
-  'checks',
-  'libraries',
-  'http',
-  'pg',
-  'amqplib',
-  'kafkajs',
-  'components',
-  'exercises',
-  'lessons',
+  'reference/services',
+  'author/lab-definitions',
+  'author/checks',
+  'reference/libraries',
+  'reference/http',
+  'reference/pg',
+  'reference/amqplib',
+  'reference/kafkajs',
+  'reference/components',
+  'author/exercises',
+  'author/lessons',
 ]
 
 const getManualPath = (name: string): string => `docs/${name}.md`
@@ -106,12 +106,13 @@ export function buildSdkReference(root: string): ReferenceEntry[] {
   const read = (file: string) =>
     readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
   const idByLink = new Map<string, string>()
-  const sections = manuals.flatMap((name) => splitManual(name, read(getManualPath(name)), idByLink))
+  // An entry's ID has no folder, because the names of the manual's files are unique.
+  const sections = manuals.flatMap((name) => splitManual(path.basename(name), read(getManualPath(name)), idByLink))
   // A link to a file outside the reference keeps its relative address, which renders as plain text.
   const linked = sections.map((entry) => {
     const file = entry.id.split('/')[0]!
     const markdown = entry.markdown.replace(/\]\(([^)\s]+)\)/g, (link, target: string) => {
-      const id = idByLink.get(target.startsWith('#') ? file + target : target)
+      const id = idByLink.get(target.startsWith('#') ? file + target : path.basename(target))
       return id === undefined ? link : `](#${id})`
     })
     return { ...entry, markdown }

@@ -55,5 +55,5 @@ if (import.meta.url === pathToFileURL(realpathSync(process.argv[1] ?? '.')).href
   }
   createLab(folder, id)
   console.log(`Created patterns/${id}. To run it, use: npm run orrery -- run ${id}`)
-  console.log('For the next steps, see docs/writing-labs.md.')
+  console.log('For the next steps, see docs/author/writing-labs.md.')
 }

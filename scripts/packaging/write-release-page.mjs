@@ -60,7 +60,7 @@ After installation, Orrery needs no account or network connection. If an install
 If an installer is not signed, your system asks you to confirm that you trust it.
 
 The Linux packages have been tested only on Debian 12 (x64). If your system restricts user namespaces, as Ubuntu 23.10 and later do, use
-the \`.deb\`, which sets up Chromium's sandbox. \`docs/installing.md\` covers upgrading, uninstalling, and troubleshooting.
+the \`.deb\`, which sets up Chromium's sandbox. \`docs/learn/installing.md\` covers upgrading, uninstalling, and troubleshooting.
 
 To verify a download, run \`sha256sum --check --ignore-missing SHA256SUMS\`. On macOS or Windows,
 compare the output of \`shasum -a 256\` or \`Get-FileHash\` with these checksums:

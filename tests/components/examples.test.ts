@@ -9,7 +9,7 @@ function readExample(file: string, marker: string): string {
   const blocks = readRepositoryFile(file).match(/(?<=```ts\n).*?(?=```)/gs)!
   return blocks.find((block) => block.includes(marker))!
 }
-const readManual = (marker: string) => readExample('docs/components.md', marker)
+const readManual = (marker: string) => readExample('docs/reference/components.md', marker)
 const formFile = 'renderer/screens/whiteboard/model/part-descriptions.ts'
 const [form] = /import \{ createClient \}[^`]*/.exec(readRepositoryFile(formFile))!
 

@@ -108,7 +108,7 @@ test('the kinds of figures', async () => {
   const read = (file: string, encoding: BufferEncoding) =>
     readFileSync(path.join(e2eRepositoryRoot, file), encoding)
   // The manual lists each kind with its labs, and the first lab's thumbnail shows that kind.
-  const kinds = [...read('docs/figures.md', 'utf8').matchAll(/^- `(\w+)`: `([\w-]+)`/gm)]
+  const kinds = [...read('docs/author/figures.md', 'utf8').matchAll(/^- `(\w+)`: `([\w-]+)`/gm)]
   const cells = kinds.map(([, kind, lab]) => {
     const image = read(`patterns/${lab}/thumbnail.light.webp`, 'base64')
     return `<div style="padding: 12px; outline: 1px solid #ddd">${kind}<br><img src="data:image/webp;base64,${image}"></div>`

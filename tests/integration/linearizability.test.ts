@@ -7,7 +7,7 @@ const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 const example = /## Linearizability[^`]*`[^`]*`[^`]*```ts\n([\s\S]*?)```/.exec(
-  readRepositoryFile('docs/checks.md'),
+  readRepositoryFile('docs/author/checks.md'),
 )![1]!
 const checks = `import { always, checkLinearizability } from 'orrery'
 ${example.replace(/^always\(/m, 'const check = always(')}

@@ -1,7 +1,7 @@
 /**
  * Compares the broker core with RabbitMQ, whose observed behavior in 72 cases is in
  * `behaviour.json`. Each case is either replayed here or covered by a limitation that
- * `docs/simulation.md` lists.
+ * `docs/reference/simulation.md` lists.
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
@@ -449,7 +449,7 @@ function inspectAfterRestart(broker: BrokerTestHarness) {
 }
 
 /**
- * The documented limitations, as worded in `docs/simulation.md`, and the cases that they cover.
+ * The limitations, as worded in `docs/reference/simulation.md`, and the cases that they cover.
  */
 const limitations = new Map<string, readonly number[]>([
   ['acknowledgments on another channel', [3]],
@@ -476,7 +476,7 @@ test.each(observed.cases.filter(({ id }) => replays.has(id)))(
 )
 
 test('documents a limitation for every case that is not replayed', () => {
-  const documentation = readFileSync(path.join(repositoryRoot, 'docs', 'simulation.md'), 'utf8')
+  const documentation = readFileSync(path.join(repositoryRoot, 'docs/reference/simulation.md'), 'utf8')
   const others = observed.cases.map(({ id }) => id).filter((id) => !replays.has(id))
   expect([...limitations.values()].flat().sort((a, b) => a - b)).toEqual(others)
   for (const limitation of limitations.keys()) expect(documentation).toContain(limitation)

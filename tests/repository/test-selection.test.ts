@@ -29,7 +29,7 @@ test.each([
   [boardHistory, 'specs', 'tests/e2e/whiteboard.spec.ts'],
   [redisClient, 'files', 'tests/components/redis-differential.test.ts'],
   ['resources/courses/cloud-patterns/deleted.md', 'files', 'tests/repository/course-notes.test.ts'],
-  ['docs/components.md', 'files', 'tests/components/examples.test.ts'],
+  ['docs/reference/components.md', 'files', 'tests/components/examples.test.ts'],
   ['workers/sql.worker.ts', 'files', 'tests/integration/sql-queries.test.ts'],
   ['resources/challenges/chat/challenge.ts', 'designs', 'chat/1-of-3'],
   ['patterns/sharding/checks.ts', 'labs', 'sharding'],

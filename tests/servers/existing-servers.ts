@@ -20,7 +20,7 @@ export const hasServers = missing.length === 0
 
 if (!hasServers) {
   process.stderr.write(
-    `The tests of --host servers are skipped, because these programs were not found: ${missing.join(', ')}. See docs/real-servers.md.\n`,
+    `The tests of --host servers are skipped, because these programs were not found: ${missing.join(', ')}. See docs/reference/real-servers.md.\n`,
   )
 }
 

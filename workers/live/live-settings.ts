@@ -1,4 +1,4 @@
-/** Reads a lab's `live.json`, which `docs/live.md` describes. */
+/** Reads a lab's `live.json`, which `docs/reference/live.md` describes. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'

@@ -1,4 +1,4 @@
-/** The format of a lab's `charts.json`, which `docs/chart-definitions.md` describes. */
+/** The format of a lab's `charts.json`, which `docs/author/chart-definitions.md` describes. */
 import { z } from 'zod'
 
 const text = z.string().min(1)

@@ -1,5 +1,6 @@
 /**
- * Parses the `panes` block of a course note. `docs/lessons.md` has an example. Its settings are:
+ * Parses the `panes` block of a course note. `docs/author/lessons.md` has an example.
+ * Its settings are:
  *
  * - `file`, `from`, `to`, `lines`: The highlighted lines, as in a lesson's excerpt. The file is
  *   named without its variant's folder.

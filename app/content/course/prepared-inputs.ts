@@ -1,5 +1,5 @@
 /**
- * Parses the `send` block of a course note. `docs/lessons.md` has an example.
+ * Parses the `send` block of a course note. `docs/author/lessons.md` has an example.
  *
  * An `input` is an entry of `--send`, whose `body` can also be an object. Its `response` has the
  * status of each copy, joined by commas, and optionally a space and a part of the body. `note

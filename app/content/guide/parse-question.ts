@@ -1,5 +1,5 @@
 /**
- * Parses the block quote of a worksheet's question. `docs/extending.md` has an example.
+ * Parses the block quote of a worksheet's question. `docs/contribute/extending.md` has an example.
  *
  * Without a marker, the learner chooses one option, and one item is `{correct}`. These markers
  * after the question select another task:

@@ -1,4 +1,7 @@
-/** What a challenge provides for its whiteboard, as plain data. See `docs/whiteboard-kits.md`. */
+/**
+ * What a challenge provides for its whiteboard, as plain data. See
+ * `docs/author/whiteboard-kits.md`.
+ */
 import type { ChallengeSpec } from '../challenge/challenge-types.ts'
 
 export interface Kit {

@@ -5,7 +5,7 @@
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { HttpRequestMessage } from '../trace/http-message-payloads.ts'
 
-/** The deadlines of a program, which `docs/own-programs.md` states. */
+/** The deadlines of a program, which `docs/reference/own-programs.md` states. */
 export const programLimits = {
   startMs: 60_000,
   /** A run continues until the program has done no work for this long. */

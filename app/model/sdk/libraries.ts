@@ -7,7 +7,7 @@
  * 2. If it loads a Node.js module that the realm lacks, add the module to
  *    `app/model/protocol/builtin-modules.ts` and implement it in `app/simulation/runtime/modules`.
  * 3. Add a probe to `tests/libraries/probes`, which runs the same code in the simulation and on
- *    Node.js, and list the package in `docs/libraries.md`.
+ *    Node.js, and list the package in `docs/reference/libraries.md`.
  *
  * An upgrade can change the fingerprints of labs that use the library.
  */

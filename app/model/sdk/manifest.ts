@@ -15,8 +15,8 @@
  *    its instance, define a message in `messages.ts` and handle it in `instance-thread-proxy.ts`.
  * 4. Validate its arguments with `checkArgument` and `checkOptions` on both hosts, and add a row
  *    for each to `tests/globals/argument-table.ts`.
- * 5. Test it, describe it in `docs/services.md`, and run `npm run typecheck` and `npx vitest run
- *    sdk-exports.test globals/arguments`.
+ * 5. Test it, describe it in `docs/reference/services.md`, and run `npm run typecheck` and
+ *    `npx vitest run sdk-exports.test globals/arguments`.
  */
 import { type FaultKind, faultKinds } from './fault-kinds.ts'
 import type * as Sdk from './orrery.d.ts'

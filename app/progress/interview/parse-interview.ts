@@ -1,5 +1,5 @@
 /**
- * Parses a challenge's `interview.md`. `docs/whiteboard-kits.md` has the rules for authors.
+ * Parses a challenge's `interview.md`. `docs/author/whiteboard-kits.md` has the rules for authors.
  *
  * The title is the interviewer's opening sentence, and the stages come from the challenge. The file
  * has these sections:

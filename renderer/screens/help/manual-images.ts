@@ -2,7 +2,7 @@
 import type { ManualPage } from './manual-pages.ts'
 
 /** The URL of each bundled image, by its path relative to this file. */
-const bundledImages = import.meta.glob<string>('../../../docs/images/**/*.{jpg,png,svg}', {
+const bundledImages = import.meta.glob<string>('../../../docs/images/**/*.{jpg,png,svg,webp}', {
   query: '?url',
   import: 'default',
   eager: true,

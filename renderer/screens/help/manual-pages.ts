@@ -10,7 +10,7 @@ export interface ManualPage {
 }
 
 const files = import.meta.glob<string>(
-  ['../../../{README,ARCHITECTURE,CHANGELOG}.md', '../../../docs/*.md'],
+  ['../../../{README,ARCHITECTURE,CHANGELOG}.md', '../../../docs/**/*.md'],
   { query: '?raw', import: 'default', eager: true },
 )
 const sources = new Map(

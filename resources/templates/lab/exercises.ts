@@ -1,7 +1,8 @@
 /**
- * Declares the exercises. The reference is docs/exercises.md. The starting code, the solutions, and
- * the wrong answers of each exercise are the patches in exercises/<id>/, which the `patch` command
- * writes. A differently built solution shows that the check grades behavior and not one design.
+ * Declares the exercises. The reference is docs/author/exercises.md. The starting code, the
+ * solutions, and the wrong answers of each exercise are the patches in exercises/<id>/, which the
+ * `patch` command writes. A differently built solution shows that the check grades behavior and not
+ * one design.
  */
 import {
   always,

@@ -1,4 +1,4 @@
-/** Declares the system and its scenarios. The reference is docs/lab-definitions.md. */
+/** Declares the system and its scenarios. The reference is docs/author/lab-definitions.md. */
 import { type Chance, crash, type Knobs, lab, poisson, scenario } from 'orrery'
 
 /** IDs and arrival times come from the seed, so an answer cannot depend on particular values. */

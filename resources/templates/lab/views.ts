@@ -1,5 +1,5 @@
 /**
- * Declares the figure. The reference is docs/figures.md, which lists the other kinds.
+ * Declares the figure. The reference is docs/author/figures.md, which lists the other kinds.
  *
  * A figure draws what happened and never recomputes the algorithm, so it also shows a learner's
  * bug. Each record has the number of the trace event at which it appears.

@@ -13,7 +13,8 @@
  *    `app/simulation/postgres/embedded/supported-extensions.ts`.
  * 4. Run `npm run test:full -- --thorough`. A new PostgreSQL version can change plans, page counts,
  *    and error messages. Treat a changed fingerprint as a change to the simulation (see
- *    "Verification records" in `docs/development.md`), and verify the lessons of the affected labs.
+ *    "Verification records" in `docs/contribute/development.md`), and verify the lessons of the
+ *    affected labs.
  */
 import type { PostgresModule } from './pglite-types.ts'
 
