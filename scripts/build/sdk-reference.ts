@@ -107,7 +107,9 @@ export function buildSdkReference(root: string): ReferenceEntry[] {
     readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
   const idByLink = new Map<string, string>()
   // An entry's ID has no folder, because the names of the manual's files are unique.
-  const sections = manuals.flatMap((name) => splitManual(path.basename(name), read(getManualPath(name)), idByLink))
+  const sections = manuals.flatMap((name) =>
+    splitManual(path.basename(name), read(getManualPath(name)), idByLink),
+  )
   // A link to a file outside the reference keeps its relative address, which renders as plain text.
   const linked = sections.map((entry) => {
     const file = entry.id.split('/')[0]!

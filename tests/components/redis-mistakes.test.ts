@@ -122,7 +122,9 @@ describe('job queues', () => {
     ["crash('api').at(700, { restartAfterMs: 100 })"],
     ["crash('cache').at(100, { restartAfterMs: 100 })"],
   ])('the worker of the manual finishes every job under %s', async (faults) => {
-    const [worker] = /const worker = .*?(?=```)/s.exec(readRepositoryFile('docs/reference/components.md'))!
+    const [worker] = /const worker = .*?(?=```)/s.exec(
+      readRepositoryFile('docs/reference/components.md'),
+    )!
     const processJob = 'async function processJob({ n }) { await sleep(200); log(n) }'
     const code = createService(
       [setup, worker, processJob].join('\n'),

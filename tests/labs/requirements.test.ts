@@ -38,7 +38,10 @@ test.each(definitions)('%s: names its requirements by ID', (_name, files) => {
   const told = nodes.flatMap((node) =>
     findProperty(node, 'told') ? listStrings(findProperty(node, 'text')).join() : [],
   )
-  expect(told, 'Replace "told" with an ID. See "Requirement IDs" in docs/author/exercises.md.').toEqual([])
+  expect(
+    told,
+    'Replace "told" with an ID. See "Requirement IDs" in docs/author/exercises.md.',
+  ).toEqual([])
 
   const isItem = (node: SourceSyntaxNode) =>
     findProperty(node, 'text') ?? findProperty(node, 'checks')

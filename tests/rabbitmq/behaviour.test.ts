@@ -476,7 +476,10 @@ test.each(observed.cases.filter(({ id }) => replays.has(id)))(
 )
 
 test('documents a limitation for every case that is not replayed', () => {
-  const documentation = readFileSync(path.join(repositoryRoot, 'docs/reference/simulation.md'), 'utf8')
+  const documentation = readFileSync(
+    path.join(repositoryRoot, 'docs/reference/simulation.md'),
+    'utf8',
+  )
   const others = observed.cases.map(({ id }) => id).filter((id) => !replays.has(id))
   expect([...limitations.values()].flat().sort((a, b) => a - b)).toEqual(others)
   for (const limitation of limitations.keys()) expect(documentation).toContain(limitation)

@@ -146,7 +146,9 @@ function MoreActions({ lab, exercise }: { lab: OpenLabState; exercise: ExerciseD
       <MenuItem keys={formatShortcut('sdk-reference')} onSelect={() => runCommand('sdk-reference')}>
         {t('editor.sdkReference')}
       </MenuItem>
-      <MenuItem onSelect={() => location.assign(formatHelpUrlHash({ page: 'docs/learn/typescript' }))}>
+      <MenuItem
+        onSelect={() => location.assign(formatHelpUrlHash({ page: 'docs/learn/typescript' }))}
+      >
         {t('exercise.typescriptGuide')}
       </MenuItem>
       <MenuSeparator />
