@@ -115,6 +115,10 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const overview = page.getByRole('region', { name: 'Overview' })
   const headline = overview.getByRole('heading', { level: 2 })
+  const code = readFileSync(
+    'patterns/load-balancer/exercises/sudden-errors/services/balancer.ts',
+    'utf8',
+  )
   const expectSecret = () => expect(page.locator('body')).not.toContainText(/clock/i)
   await expect(headline).toContainText('requests from clients failed', { timeout: 60_000 })
   const outage = await headline.innerText()
@@ -146,8 +150,6 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
 
   await test.step('neither a failed check nor Explore names the fault', async () => {
     await showView('Code')
-    const file = 'patterns/load-balancer/exercises/sudden-errors/services/balancer.ts'
-    const code = readFileSync(file, 'utf8')
     await exercise.typeAnswer(`${code}\nconsole.log('started')\n`, 'balancer.ts')
     expect(await exercise.grade()).toMatch(/^Not met/)
     await button('History').click()
@@ -166,6 +168,16 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
     await button('The outage').click()
     await expect(headline).toHaveText(outage)
     await expect(overview.locator('.bin-plot > span')).toHaveText(scales)
+  })
+
+  await test.step('an unfinished run is covered, and a stopped one says so', async () => {
+    await showView('Code')
+    await exercise.typeAnswer(`${code}\nsetTimeout(() => { for (;;); }, 500)\n`, 'balancer.ts')
+    await showView('Overview')
+    await button('Your repair').click()
+    await expect(page.getByRole('status').getByText('The run is in progress.')).toBeVisible()
+    await expect(headline).toHaveText('The run stopped early.', { timeout: 60_000 })
+    await button('The outage').click()
   })
 
   await test.step('the debrief reveals the fault', async () => {

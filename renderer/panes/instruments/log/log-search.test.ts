@@ -57,6 +57,16 @@ test('groups by service, level, and text, ignoring IDs and numbers', () => {
   )
 })
 
+test('keeps the failed calls to different instances apart', () => {
+  const writer = new TestTraceWriter()
+  for (const peer of Array(4).fill(['server#1', 'server#2']).flat())
+    writer.row('reject', { lane: 'balancer', peer, name: 'get', payload: { code: 'timeout' } })
+  expect(listGroups(search({ scope: 'all' }, writer.reader()))).toEqual([
+    [1, 3, 5, 7],
+    [2, 4, 6, 8],
+  ])
+})
+
 test('otherwise groups only identical lines that follow each other', () => {
   const found = search({ scope: 'printed', groupsSimilar: false })
   expect(listGroups(found)).toEqual([[2], [5], [7], [8], [10, 11]])
