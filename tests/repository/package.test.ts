@@ -7,6 +7,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { hasToolchain, toolchainEnv } from '../starters/toolchains.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const run = promisify(execFile)
@@ -78,6 +79,20 @@ async function expectNewLabRuns(cwd: string): Promise<void> {
   expect(stdout).toContain('npx orrery run ./shop --scenario')
 }
 
+/** Writes a starter outside the installation, and runs its commands as printed. */
+async function expectStarterIsJudged(cwd: string): Promise<void> {
+  if (!hasToolchain('python')) return console.warn('Without Python, no starter is judged.')
+  const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
+  const project = `${cwd}-starter`
+  const args = ['transactional-outbox', 'build-the-outbox', project, '--language', 'python']
+  const written = await run(program, ['starter', ...args, '--json'], { cwd, env })
+  const { setupCommands, checkCommand } = JSON.parse(written.stdout)
+  const options = { cwd: project, env: toolchainEnv }
+  await run('sh', ['-c', setupCommands.join(' && ')], options)
+  const { stdout } = await run('sh', ['-c', checkCommand], options)
+  expect(stdout).toMatch(/is stored, but 0 events were published/)
+}
+
 /** Checks that the installed app starts and serves the UI. */
 async function expectAppStarts(cwd: string): Promise<void> {
   const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
@@ -117,6 +132,7 @@ test('the tarball installs, runs a lab, and starts the app', { timeout }, async 
   expect(files.filter((name) => developmentFiles.test(String(name)))).toEqual([])
   await expectLabRuns(cwd)
   await expectLabIsServed(cwd)
+  await expectStarterIsJudged(cwd)
   await expectNewLabRuns(cwd)
   await expectAppStarts(cwd)
 })
@@ -135,4 +151,5 @@ test('installing from a git repository builds the package', { timeout }, async (
   const cwd = await install('cloned', `git+file://${repository}`)
   await expectLabRuns(cwd)
   await expectLabIsServed(cwd)
+  await expectStarterIsJudged(cwd)
 })
