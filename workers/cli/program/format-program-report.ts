@@ -109,7 +109,7 @@ export function formatProgramReport(
   }
   const trial = trials[decisiveTrial]!
   const conditions = [
-    `Run ${decisiveTrial + 1} of ${trials.length}: ${trial.title}`,
+    `Run ${decisiveTrial + 1} of ${trials.length} is based on the scenario "${trial.title}".`,
     ...trial.faults.map((fault) => `- ${formatFaultForTerminal(fault)}`),
   ]
   const section = (heading: string, text: string): string[] =>
