@@ -1,4 +1,16 @@
-import { always, crash, delay, drop, eventually, exercise, type Run, type Witness } from 'orrery'
+import {
+  always,
+  crash,
+  delay,
+  drop,
+  eventually,
+  exercise,
+  type Fault,
+  overlap,
+  pause,
+  type Run,
+  type Witness,
+} from 'orrery'
 import {
   findIncompletePurchases,
   findProblems,
@@ -39,6 +51,18 @@ const findLateResponses = (run: Run): Witness[] =>
       }
     )
   })
+
+const holdFirstPayment = overlap('database/billing', {
+  holds: [{ table: 'payments', nth: 1, forMs: 100 }],
+})
+
+/** Makes authorize time out and then overlap with release. The delays decide which is first. */
+const overlapCommands = (...delaysMs: number[]): Fault[] => [
+  // This postpones the orchestrator's next retry, which would repair the damage.
+  pause('orchestrator').from(200).until(400),
+  ...delaysMs.map((byMs, index) => delay('orchestrator', 'billing', index + 1, byMs)),
+  holdFirstPayment,
+]
 
 export default [
   exercise({
@@ -120,6 +144,7 @@ export default [
     checklist: [
       { text: 'No hold remains if `authorize` arrives after `release`.', trials: ['main'] },
       { text: 'This holds if billing restarts in between, or if a command or a reply is lost.' },
+      { text: 'This holds if the two commands overlap.', trials: ['races'] },
       { text: 'Each card balance stays correct.', checks: ['no-cent-lost-left'] },
     ],
     constraints: [
@@ -139,6 +164,15 @@ export default [
       { faults: [crash('billing').at(1_500, { restartAfterMs: 100 })], seeds: 1 },
       { scenario: 'seat-gone', faults: [drop('orchestrator', 'billing', 1)], seeds: 1 },
       { scenario: 'seat-gone', faults: [drop('billing', 'orchestrator', 1)], seeds: 1 },
+    ],
+    races: [
+      { faults: overlapCommands(305, 50) },
+      { faults: overlapCommands(350) },
+      // Two purchases of one customer start at the same moment.
+      {
+        scenario: 'repeated-requests',
+        faults: [pause('orchestrator').from(350).until(600), holdFirstPayment],
+      },
     ],
     check: eventually('a late authorization holds no funds', findIncompletePurchases, {
       id: 'late-authorization-is-rejected',

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
-import type { RaceCandidate } from '../../app/model/protocol/race-types.ts'
+import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
@@ -158,7 +158,7 @@ describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
   test('an assistant shares only the race tests that pass', async () => {
     const assist = async (code: string) => {
       const spec = { lab, exercise: 'lock', seeds: 1, code: { 'wallet.ts': code } }
-      const races: RaceCandidate[] = []
+      const races: RaceTest[] = []
       const keys: string[] = []
       const listen = (report: LabProcessReport) => {
         if (report.type === 'trials-done') races.push(...report.races)

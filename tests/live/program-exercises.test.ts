@@ -52,6 +52,9 @@ describe.skipIf(!canRunPrograms || installedPostgresBinaries === null)('a progra
     ['fulfilment', 'ack-before-insert', /has no parcel/],
     ['fulfilment', 'reject-all', /dead-lettered/],
     ['billing', 'no-tombstone', /payment is authorized/],
+    ['billing', 'release-looks-up', /payment is authorized/],
+    ['billing', 'authorize-looks-up', /USD available/],
+    ['billing', 'lost-update', /USD available/],
   ])('fails as %s with the design %s', async ([service, design, because], context) => {
     const file = path.join(createTestFolder('orrery-program-test-'), 'failure.orrery')
     const { verdict, story } = await grade(context, service, design, '--save', file)
@@ -60,7 +63,7 @@ describe.skipIf(!canRunPrograms || installedPostgresBinaries === null)('a progra
       failure: { because: expect.stringMatching(because) },
     })
     // The history links the late command to its commit, and marks that link as a guess.
-    if (service === 'billing') expect(JSON.stringify(story)).toContain('"matched"')
+    if (design === 'no-tombstone') expect(JSON.stringify(story)).toContain('"matched"')
     const replayed = await runOrreryCli('replay', file, '--json')
     expect(JSON.parse(replayed.out).verdict, replayed.error).toBe('identical')
   })

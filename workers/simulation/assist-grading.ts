@@ -3,7 +3,7 @@
  * the first run and this one with the last, so they repeat little work and neither has to wait.
  */
 
-import type { RaceCandidate } from '../../app/model/protocol/race-types.ts'
+import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { LabSpec } from '../../app/model/sdk/orrery.d.ts'
 import { planOtherScenarios } from '../../app/simulation/exercise/plan-grading-runs.ts'
@@ -73,7 +73,7 @@ export async function assistGrading(
 async function assistRaceTests(
   job: GradingJob,
   plan: GradingPlan,
-  candidates: readonly RaceCandidate[],
+  candidates: readonly RaceTest[],
 ): Promise<null> {
   const { run, post } = job
   const tester = createRaceTester(job, plan, candidates)

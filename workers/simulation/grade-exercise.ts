@@ -10,6 +10,7 @@ import type {
 import type {
   FailedRaceRun,
   RaceCandidate,
+  RaceTest,
   RaceTestSummary,
 } from '../../app/model/protocol/race-types.ts'
 import { isCheckViolated, type RunProblem } from '../../app/model/protocol/run-types.ts'
@@ -30,8 +31,10 @@ import {
   isSingleRunExercise,
   listDefaultFaultKinds,
   type PlannedGradingTrial,
+  planDeclaredRaces,
   planGradingTrials,
   planOtherScenarios,
+  raceTrialName,
 } from '../../app/simulation/exercise/plan-grading-runs.ts'
 import {
   type GradedCode,
@@ -109,8 +112,6 @@ interface GradingResult {
   readonly error: RunProblem | null
 }
 const passed: GradingResult = { failed: null, error: null }
-
-const raceTrialName = 'races'
 
 function selectRuns(
   runs: readonly GradingRunSettings[],
@@ -258,13 +259,17 @@ class Grader {
     return passed
   }
 
-  #reportTrialsDone(races: readonly RaceCandidate[]): void {
+  #reportTrialsDone(races: readonly RaceTest[]): void {
     this.#job.post({ type: 'report', report: { type: 'trials-done', run: this.#job.run, races } })
   }
 
   /** Repeats a few runs with overlapping transactions. This comes last, because it is slow. */
   async #gradeRaces(): Promise<GradingResult> {
-    const candidates = selectRaceCandidates(this.#raceCandidates)
+    const declared = planDeclaredRaces(this.#definition.spec, this.#exercise)
+    const candidates: RaceTest[] = [
+      ...declared.map((settings, index) => ({ index: this.#runs + index, settings })),
+      ...selectRaceCandidates(this.#raceCandidates),
+    ]
     const isOmitted = this.#exercise.level === 'warm-up' || this.#spec.isPreparation
     if (isOmitted || candidates.length === 0) return passed
     this.#reportTrialsDone(candidates)

@@ -6,7 +6,7 @@
 import { stringifyLosslessJson } from '../../app/analysis/formats/lossless-json.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
-import type { RaceCandidate } from '../../app/model/protocol/race-types.ts'
+import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { Exercise, Fault } from '../../app/model/sdk/orrery.d.ts'
 import type { CrashPointSite } from '../../app/simulation/engine/faults/crash.ts'
@@ -168,7 +168,7 @@ export function needsRequestComparison(
 export function createRaceTester(
   { runner, run, post }: GradingJob,
   plan: GradingPlan,
-  candidates: readonly RaceCandidate[],
+  candidates: readonly RaceTest[],
 ): RaceTester {
   const { lab, exercise, limits = {} } = plan.spec
   const { variant, answer: code } = plan.code

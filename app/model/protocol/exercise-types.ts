@@ -10,7 +10,7 @@ import type {
   WrongAnswer,
 } from '../sdk/orrery.d.ts'
 import type { PrintedOutput } from '../trace/printed-output.ts'
-import type { RaceCandidate, RaceTestSummary } from './race-types.ts'
+import type { RaceTest, RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
 import type { Story } from './story-types.ts'
@@ -97,7 +97,7 @@ export interface ExerciseSubmission {
     readonly index: number
     readonly of: number
     /** If this is set, the job executes these race tests instead of the trials. */
-    readonly races?: readonly RaceCandidate[] | undefined
+    readonly races?: readonly RaceTest[] | undefined
   }
   /** Set if the verdict will be discarded, in which case races are not tested. */
   readonly isPreparation?: boolean

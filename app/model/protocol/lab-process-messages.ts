@@ -7,7 +7,7 @@ import type { ExerciseSubmission, GradingDoneReport } from './exercise-types.ts'
 import type { DeploymentSettings } from './lab-deployment.ts'
 import type { LabDescribedReport } from './lab-description.ts'
 import type { LiveCommand, LiveReport } from './live-types.ts'
-import type { RaceCandidate } from './race-types.ts'
+import type { RaceTest } from './race-types.ts'
 import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from './run-types.ts'
 import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts'
@@ -60,7 +60,7 @@ export type LabProcessReport =
   | SweepDoneReport
   | SharedGradingRun
   /** The grading process needs no more results from its assistants, except for these races. */
-  | { readonly type: 'trials-done'; readonly run: number; readonly races: readonly RaceCandidate[] }
+  | { readonly type: 'trials-done'; readonly run: number; readonly races: readonly RaceTest[] }
   | GradingDoneReport
   | LabDescribedReport
   | SqlQueryDoneReport

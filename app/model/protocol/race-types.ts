@@ -43,11 +43,14 @@ export interface RaceRunSettings {
   readonly withoutScenarioFaults: boolean
 }
 
-/** A run on the embedded database that is worth repeating on a server. */
-export interface RaceCandidate {
+export interface RaceTest {
   /** The position of the run in its job. */
   readonly index: number
   readonly settings: RaceRunSettings
+}
+
+/** A run on the embedded database that is worth repeating on a server. */
+export interface RaceCandidate extends RaceTest {
   /** The names of the databases in which transactions could have overlapped. */
   readonly databases: readonly string[]
   /** The sums over these databases. The score is 0 if a server cannot repeat the run. */

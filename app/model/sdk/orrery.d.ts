@@ -2444,6 +2444,11 @@ export interface Exercise {
    */
   trials?: readonly Trial[]
   /**
+   * Race tests in addition to those that Orrery finds, which also apply to an outside program. Each
+   * runs once on a PostgreSQL server. Its faults, including an `overlap`, replace the scenario's.
+   */
+  races?: readonly Pick<Trial, 'scenario' | 'knobs' | 'faults'>[]
+  /**
    * The scenario in which the default trials duplicate a message or crash a service. Defaults to
    * `scenario`. A shorter one makes grading faster. Requires `editable`.
    */

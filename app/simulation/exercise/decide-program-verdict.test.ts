@@ -58,7 +58,7 @@ function decide({ program, facts, referenceViolates = [], ...run }: Changes): st
       })),
       limitsFailedRequests: true,
     },
-    trial: { scenario: 'main', isDeclared: true, invariantsOnly: false },
+    trial: { name: 'main', scenario: 'main', isDeclared: true, invariantsOnly: false },
     approvedChecks: [],
     reference: {
       ...clean,
@@ -169,6 +169,15 @@ test('late responses explain a fault that never occurred, and too many of them s
   ).toBe('withheld: latency')
 })
 
+test('a race counts as passed only if it ran on time', () => {
+  const facts = {
+    trial: { name: 'races', scenario: 'main', isDeclared: true, invariantsOnly: false },
+  }
+  expect(decide({ facts })).toBe('passed')
+  expect(decide({ facts, program: { abandonedRequests: 1 } })).toBe('withheld: latency')
+  expect(decide({ facts, timing: { maxLagMs: 900, isSettled: true } })).toBe('withheld: overload')
+})
+
 test('a program that does nothing fails, although every check holds', () => {
   expect(decide({ program: { workCount: 0 }, idleFaults: [crash] })).toBe('failed: no work')
 })
@@ -221,7 +230,7 @@ test('a suspended check applies only if the lab approves it and its solution pas
 })
 
 test('a trial that the exercise does not declare demands no more than the solution achieves', () => {
-  const trial = { scenario: 'other', isDeclared: false, invariantsOnly: true }
+  const trial = { name: 'scenarios', scenario: 'other', isDeclared: false, invariantsOnly: true }
   const changes: Changes = { checks: listChecks('charged-once', 'available'), facts: { trial } }
   expect(decide(changes)).toBe('failed: charged-once')
   expect(decide({ ...changes, referenceViolates: ['charged-once'] })).toBe('passed')

@@ -22,6 +22,7 @@ import type { Fault } from '../../model/sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../model/trace/fault-target-names.ts'
 import { compareFailedRequests, type RequestTally } from './failed-requests.ts'
 import type { ExerciseFailure } from './find-grading-failure.ts'
+import { raceTrialName } from './plan-grading-runs.ts'
 
 export interface RunFacts extends Pick<RunResult, 'checks' | 'idleFaults' | 'error' | 'virtualMs'> {
   readonly requests: RequestTally
@@ -39,7 +40,7 @@ export interface ProgramRunFacts extends RunFacts {
 export interface TrialFacts {
   readonly service: string
   readonly plan: Omit<ProgramPlan, 'trials'>
-  readonly trial: Pick<ProgramTrial, 'scenario' | 'isDeclared' | 'invariantsOnly'>
+  readonly trial: Pick<ProgramTrial, 'name' | 'scenario' | 'isDeclared' | 'invariantsOnly'>
   /** The checks that the lab has approved for programs. */
   readonly approvedChecks: readonly string[]
   /** The same trial in the simulation, with the lab's own solution in the place of the program. */
@@ -237,7 +238,9 @@ function findGap(facts: TrialFacts): WithheldVerdict | undefined {
   const { failed, total } = run.requests
   const isMostlyLate = Math.min(failed, run.program!.abandonedRequests) > total / 2
   const isOwnCrash = fault?.kind === 'crash' && getServiceOfInstance(fault.target) === facts.service
-  const dependsOnTime = isMostlyLate || (fault !== undefined && !isOwnCrash)
+  // After a delay, the requests of a race may not overlap, or a retry may repair the damage.
+  const isRace = trial.name === raceTrialName
+  const dependsOnTime = isMostlyLate || isRace || (fault !== undefined && !isOwnCrash)
   const doubt = findDoubt(run, 'timing')
   // On an overloaded computer, a correct program can also miss the step at which it should crash.
   if (doubt && (dependsOnTime || (isOwnCrash && doubt.cause === 'overload'))) return doubt

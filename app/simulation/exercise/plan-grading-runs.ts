@@ -2,6 +2,7 @@
  * Plans the runs that a submission must pass: the exercise's scenario on several seeds, and then
  * its trials.
  */
+import type { RaceRunSettings } from '../../model/protocol/race-types.ts'
 import type { Exercise, Fault, LabSpec, Trial } from '../../model/sdk/orrery.d.ts'
 
 /** A group of runs that differ only in their seed or crash point. */
@@ -35,6 +36,7 @@ export const isWarmUp = ({ level, editable }: Pick<Exercise, 'level' | 'editable
   level === 'warm-up' && editable !== undefined
 
 export const mainTrialName = 'main'
+export const raceTrialName = 'races'
 
 /** Lists the kinds of fault that the default trials inject. */
 export function listDefaultFaultKinds(exercise: Exercise): ('duplicate' | 'crash')[] {
@@ -62,6 +64,13 @@ export function planGradingTrials(
       // Crash points already multiply the number of runs, so they default to one seed.
       seeds: trial.seeds ?? (crashPoints ? 1 : defaultSeeds),
     }
+  })
+}
+
+export function planDeclaredRaces(spec: LabSpec, exercise: Exercise): RaceRunSettings[] {
+  const [, ...races] = planGradingTrials(spec, { ...exercise, trials: exercise.races ?? [] })
+  return races.map(({ scenario, seed, knobs, faults }) => {
+    return { scenario, seed, knobs, faults, withoutScenarioFaults: true }
   })
 }
 

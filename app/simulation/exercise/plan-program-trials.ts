@@ -11,8 +11,10 @@ import {
   isSingleRunExercise,
   listDefaultFaultKinds,
   type PlannedGradingTrial,
+  planDeclaredRaces,
   planGradingTrials,
   planOtherScenarios,
+  raceTrialName,
 } from './plan-grading-runs.ts'
 
 /**
@@ -64,6 +66,9 @@ function listTrials(spec: LabSpec, exercise: Exercise, service: string): Program
   const hasCrashes = sweep !== undefined || listDefaultFaultKinds(exercise).includes('crash')
   return [
     ...declared.map((trial) => toProgramTrial(trial, true)),
+    ...planDeclaredRaces(spec, exercise).map((settings) => {
+      return { name: raceTrialName, ...settings, isDeclared: true, invariantsOnly: false }
+    }),
     ...planOtherScenarios(spec, exercise).map((trial) => toProgramTrial(trial, false)),
     ...(hasCrashes && hasDatabase
       ? planCrashes(sweep ?? all[0]!, sweep?.name ?? 'crash', service)

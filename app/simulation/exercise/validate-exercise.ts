@@ -61,6 +61,7 @@ const exerciseFields: Record<keyof Exercise, true> = {
   check: true,
   targets: true,
   trials: true,
+  races: true,
   faultScenario: true,
   skip: true,
   suspends: true,

@@ -340,10 +340,10 @@ function parseExercises(
     throw new LabError(file, `The exercise '${exercise.id}' ${problem}`)
   }
   for (const exercise of exercises as Exercise[]) {
-    const { trials = [], suspends = [] } = exercise
+    const { trials = [], races = [], suspends = [] } = exercise
     const fieldProblem = findExerciseFieldProblem(exercise, Object.keys(spec.scenarios))
     if (fieldProblem !== null) reject(exercise, fieldProblem)
-    for (const { scenario, knobs = {} } of [exercise, ...trials]) {
+    for (const { scenario, knobs = {} } of [exercise, ...trials, ...races]) {
       if (scenario !== undefined && spec.scenarios[scenario] === undefined) {
         reject(
           exercise,

@@ -8,7 +8,7 @@ import type {
   LabProcessReport,
   SharedGradingRun,
 } from '../../model/protocol/lab-process-messages.ts'
-import type { RaceCandidate } from '../../model/protocol/race-types.ts'
+import type { RaceTest } from '../../model/protocol/race-types.ts'
 
 /** Each process has its own databases, so the count is limited to suit a small machine. */
 const maxProcesses = 8
@@ -42,7 +42,7 @@ export function gradeInParallel<Job extends { readonly id: number; stop(): void 
   let assistants: Job[] | null = null
   let progressAtMs = now()
   let previousRunMs = 0
-  const startAssistants = (count: number, races?: readonly RaceCandidate[]) =>
+  const startAssistants = (count: number, races?: readonly RaceTest[]) =>
     Array.from({ length: count }, (_, index) =>
       start({ ...spec, assists: { index, of: count, races } }, (report) => {
         if (report.type === 'shared-run') share({ ...report, run: grader.id })

@@ -6,9 +6,9 @@
 import { isInvariant } from '../../../app/content/verify/faults/outcome-failures.ts'
 import type {
   FailedRaceRun,
-  RaceCandidate,
   RaceFailure,
   RaceRunSettings,
+  RaceTest,
   RaceTestSummary,
 } from '../../../app/model/protocol/race-types.ts'
 import {
@@ -49,7 +49,7 @@ export class RaceTester {
 
   /** Yields each run that has a race. It ends early if the job is stopped. */
   async *findRaces(
-    candidates: readonly RaceCandidate[],
+    candidates: readonly RaceTest[],
     onRun: () => void,
     hasPassedElsewhere: (settings: RaceRunSettings) => boolean = () => false,
   ): AsyncGenerator<FailedRaceRun> {
