@@ -1,7 +1,7 @@
 /** Takes the screenshots and the animation of the manual and the README. */
-import { cpSync, readFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Locator } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { launchSheetBrowser } from '../figures/figure-sheet.ts'
 import { AnimationRecorder } from './animation-recorder.ts'
 import { expect, test } from './fixtures.ts'
@@ -9,6 +9,56 @@ import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
 const getImagePath = (name: string): string => path.join(e2eRepositoryRoot, 'docs', 'images', name)
+
+/** Playwright's own screenshots cannot be WebP, which is about half the size of PNG. */
+async function saveScreenshot(page: Page, name: string): Promise<void> {
+  await page.mouse.move(0, 0)
+  // Monaco colors the code when the window is idle.
+  await page.waitForTimeout(3_000)
+  const session = await page.context().newCDPSession(page)
+  const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 85 })
+  writeFileSync(getImagePath(`${name}.webp`), data, 'base64')
+}
+
+test('the steps of docs/learn/first-lab.md', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox', {
+    colorScheme: 'light',
+    reducedMotion: 'reduce',
+    viewport: { width: 1366, height: 768 },
+  })
+  const panes = new AppPageObject(page)
+  const figure = page.locator('.figure-drawing')
+
+  await expect(figure).toContainText('o-504')
+  await saveScreenshot(page, 'first-lab-predict')
+
+  await panes.note.getByRole('button', { name: 'It is stored and never shipped.' }).click()
+  await panes.note.getByRole('link', { name: 'in the table' }).click()
+  await expect(figure).toContainText('never shipped')
+  await saveScreenshot(page, 'first-lab-figure')
+
+  // A transparent layer above the drawing receives the click.
+  await figure.getByText('o-505').first().click({ force: true })
+  await expect(page.locator('.step-variable').first()).toBeVisible()
+  await saveScreenshot(page, 'first-lab-trace')
+
+  await panes.showLayout('Solve')
+  await page.getByRole('button', { name: /^Check my solution/ }).click()
+  await expect(
+    page.getByRole('button', { name: 'Show the values of the failed run' }),
+  ).toBeVisible()
+  await saveScreenshot(page, 'first-lab-failure')
+
+  await page
+    .locator('.view-line', { hasText: /update\soutbox/ })
+    .click({ position: { x: 60, y: 8 } })
+  await page.keyboard.press('Alt+ArrowDown')
+  await page.keyboard.press('Alt+ArrowDown')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.getByText('2 of 2 met')).toBeVisible()
+  await expect(figure).toContainText('o-511')
+  await saveScreenshot(page, 'first-lab-solved')
+})
 
 test('the animation of a course page', async ({ orrery }) => {
   const page = await orrery.open('#/courses/cloud-patterns/transactional-outbox', {
@@ -43,32 +93,18 @@ test('the animation of a course page', async ({ orrery }) => {
   recorder.save(getImagePath('course.gif'))
 })
 
-test('the three layouts and the shop', async ({ orrery }) => {
+test('Solve, Explore, and the shop', async ({ orrery }) => {
   const page = await orrery.open('#rate-limiting', {
     colorScheme: 'light',
     reducedMotion: 'reduce',
   })
   const panes = new AppPageObject(page)
-  const save = async (name: string) => {
-    await page.mouse.move(0, 0)
-    await panes.waitForRender()
-    await page.screenshot({ path: getImagePath(`${name}.png`) })
-  }
-
-  await panes.note.getByText('has ended').click()
-  await expect(panes.bar.getByRole('figure')).toContainText('35rejected')
-  await save('read')
 
   await panes.showLayout('Solve')
   await page.getByRole('button', { name: /^Check my solution/ }).click()
   await page.getByRole('button', { name: 'Show the values of the failed run' }).click()
   await expect(page.locator('.step-variable').first()).toBeVisible()
-  // Monaco colors the code when the window is idle.
-  await page
-    .locator('.view-line span', { hasText: /^const$/ })
-    .first()
-    .waitFor()
-  await save('solve')
+  await saveScreenshot(page, 'solve')
 
   await page.evaluate(() =>
     location.assign('#load-balancer?scenario=server-dies&variant=naive&seed=1&event=2000'),
@@ -78,12 +114,12 @@ test('the three layouts and the shop', async ({ orrery }) => {
   await panes.show('Trace')
   await page.locator('.trace-stop').nth(1).click()
   await expect(page.locator('.step-variable').first()).toBeVisible()
-  await save('explore')
+  await saveScreenshot(page, 'explore')
 
   await page.evaluate(() => location.assign('#reference-shop?layout=read'))
   await panes.note.getByRole('link', { name: 'one event' }).click()
   await expect(panes.bar.getByRole('figure')).toContainText('order.shipped')
-  await save('shop')
+  await saveScreenshot(page, 'shop')
 })
 
 test('the diagram of a design', async ({ orrery }) => {
@@ -100,8 +136,7 @@ test('the diagram of a design', async ({ orrery }) => {
   await page.getByRole('menuitemradio', { name: /^Stage 4/ }).click()
   const diagram = page.getByRole('region', { name: 'Architecture' })
   await expect(diagram).toContainText('The busiest machine', { timeout: 200_000 })
-  await page.mouse.move(0, 0)
-  await page.screenshot({ path: getImagePath('design.png') })
+  await saveScreenshot(page, 'design')
 })
 
 test('the kinds of figures', async () => {
