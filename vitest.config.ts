@@ -22,6 +22,15 @@ export default defineConfig({
         return { code: `export default ${JSON.stringify(edits)}`, map: null }
       },
     },
+    {
+      // Vitest's cache overlooks a glob with a type argument, and would keep its old list of files.
+      name: 'orrery-uncached-globs',
+      configureVitest({ experimental_defineCacheKeyGenerator }) {
+        experimental_defineCacheKeyGenerator(({ sourceCode }) =>
+          sourceCode.includes('import.meta.glob<') ? false : undefined,
+        )
+      },
+    },
   ],
   test: {
     projects: [
