@@ -80,3 +80,16 @@ test('a wrong answer shows its values, executions, and variables', async ({ orre
     await expect(values.filter({ hasText: '5 < 50 is true' })).toBeVisible({ timeout: 120_000 })
   })
 })
+
+test('the failing line stays in view when the values open below it', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox?exercise=repair-the-relay', {
+    viewport: { width: 1366, height: 768 },
+  })
+  const app = new AppPageObject(page)
+  await new ExercisePageObject(app, 'repair-the-relay').grade()
+  await page.getByRole('button', { name: 'Show the values of the failed run' }).click(slow)
+  await expect(page.getByRole('region', { name: 'Variables' })).toContainText('sequence', slow)
+  await expect(app.lines.locator('.view-line', { hasText: /await\s+publish/ })).toBeInViewport({
+    ratio: 1,
+  })
+})

@@ -53,6 +53,8 @@ export class MonacoCodeView {
   #shown: DisplayedFile | null = null
   /** The built-in file from which the user's copy was last started. */
   #forkedFrom: DisplayedFile | null = null
+  /** The line that was revealed without the caret, until the caret moves or the file changes. */
+  #revealed: monaco.IPosition | null = null
 
   constructor(element: HTMLElement, listener: CodeViewListener) {
     this.#listener = listener
@@ -62,6 +64,7 @@ export class MonacoCodeView {
     this.#counts = new ExecutionCounts(this.#editor)
     this.#inspection = new LineInspection(this.#editor)
     this.#editor.onDidChangeCursorPosition(({ position }) => {
+      this.#revealed = null
       listener.onCursorMove(position.lineNumber, position.column)
     })
     this.#editor.onDidFocusEditorText(() => listener.onFocusChange(true))
@@ -86,6 +89,7 @@ export class MonacoCodeView {
       const hadFocus = this.#editor.hasTextFocus()
       if (old) saveEditorViewState(old, this.#editor.saveViewState())
       this.#editor.setModel(model)
+      this.#revealed = null
       this.#editor.restoreViewState(getEditorViewState(model))
       // Monaco reports no cursor movement for a file that opens at its first character.
       this.#listener.onCursorMove(this.line, this.#editor.getPosition()?.column ?? 1)
@@ -119,6 +123,7 @@ export class MonacoCodeView {
     const column =
       model?.getLineFirstNonWhitespaceColumn(lineNumber) || model?.getLineMaxColumn(lineNumber) || 1
     if (!keepsCaret) this.#editor.setPosition({ lineNumber, column })
+    this.#revealed = keepsCaret ? { lineNumber, column } : null
     if (focus) this.#editor.focus()
     // An editor that was hidden until now has not measured its size yet.
     this.#editor.layout()
@@ -210,20 +215,24 @@ export class MonacoCodeView {
     this.#editor.trigger('keyboard', 'paste', { text, pasteOnNewLine: false })
   }
 
-  /** Scrolls if a panel that opens would hide the caret, unless the user has scrolled away. */
+  /** Keeps the caret or the revealed line in view if a panel opens, unless it is already hidden. */
   #keepCaretVisible(): void {
     let lastHeight = this.#editor.getLayoutInfo().height
     this.#editor.onDidLayoutChange(({ height }) => {
       const heightBefore = lastHeight
       lastHeight = height
-      const position = this.#editor.getPosition()
+      const position = this.#revealed ?? this.#editor.getPosition()
       // A hidden editor is only a few pixels high, and it keeps its scroll position.
       if (position === null || height >= heightBefore || height < editorOptions.lineHeight!) return
       // Deferred because Monaco has not applied the new height to its viewport yet.
       queueMicrotask(() => {
         const caret = this.#editor.getScrolledVisiblePosition(position)
-        if (caret !== null && caret.top >= 0 && caret.top < heightBefore)
-          this.#editor.revealPosition(position, monaco.editor.ScrollType.Immediate)
+        if (caret === null || caret.top < 0 || caret.top >= heightBefore) return
+        const { Immediate } = monaco.editor.ScrollType
+        // The values of a revealed line can be below it.
+        if (this.#revealed)
+          this.#editor.revealPositionInCenterIfOutsideViewport(position, Immediate)
+        else this.#editor.revealPosition(position, Immediate)
       })
     })
   }
