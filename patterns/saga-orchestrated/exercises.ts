@@ -9,6 +9,7 @@ import {
   overlap,
   pause,
   type Run,
+  type Trial,
   type Witness,
 } from 'orrery'
 import {
@@ -52,17 +53,21 @@ const findLateResponses = (run: Run): Witness[] =>
     )
   })
 
-const holdFirstPayment = overlap('database/billing', {
-  holds: [{ table: 'payments', nth: 1, forMs: 100 }],
-})
+const holdPayment = (nth: number, forMs: number): Fault =>
+  overlap('database/billing', { holds: [{ table: 'payments', nth, forMs }] })
 
-/** Makes authorize time out and then overlap with release. The delays decide which is first. */
-const overlapCommands = (...delaysMs: number[]): Fault[] => [
-  // This postpones the orchestrator's next retry, which would repair the damage.
-  pause('orchestrator').from(200).until(400),
-  ...delaysMs.map((byMs, index) => delay('orchestrator', 'billing', index + 1, byMs)),
-  holdFirstPayment,
-]
+/**
+ * Makes the second purchase's authorize time out and then overlap with its release. The delays
+ * decide which arrives first. The first purchase warms up an outside program.
+ */
+const overlapCommands = (...delaysMs: number[]): Trial => ({
+  scenario: 'repeated-requests',
+  faults: [
+    ...[3, 4].map((nth) => delay('buyers', 'orchestrator', nth, 1_000)),
+    ...delaysMs.map((byMs, index) => delay('orchestrator', 'billing', index + 3, byMs)),
+    holdPayment(3, 100),
+  ],
+})
 
 export default [
   exercise({
@@ -166,12 +171,12 @@ export default [
       { scenario: 'seat-gone', faults: [drop('billing', 'orchestrator', 1)], seeds: 1 },
     ],
     races: [
-      { faults: overlapCommands(305, 50) },
-      { faults: overlapCommands(350) },
+      overlapCommands(305, 50),
+      overlapCommands(350),
       // Two purchases of one customer start at the same moment.
       {
         scenario: 'repeated-requests',
-        faults: [pause('orchestrator').from(350).until(600), holdFirstPayment],
+        faults: [pause('orchestrator').from(350).until(600), holdPayment(1, 40)],
       },
     ],
     check: eventually('a late authorization holds no funds', findIncompletePurchases, {
