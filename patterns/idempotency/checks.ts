@@ -107,7 +107,7 @@ export function findDuplicateCredits(run: Run): Witness[] {
     const [balance, limit] = first
       ? [first.balance, getLimit(call.endEvent)]
       : [getBalance(run, account), getLimit(Infinity)]
-    const because = `a top-up was credited twice: the balance of ${account} is ${balance}; expected at most ${limit}`
+    const because = `a top-up was credited twice: the balance of ${account} is ${balance}; expected at most ${limit}, the sum of its requested top-ups`
     return { event: call.endEvent, subject: id, because }
   })
   return witnesses.sort((a, b) => a.event - b.event)
@@ -146,7 +146,10 @@ function findAcceptedMistakes(run: Run): Witness[] {
 
 function findChangedResponses(run: Run): Witness[] {
   return listTopUps(run).flatMap((topUp) => {
-    const [original, ...duplicates] = listTimely(run, topUp).filter(isConfirmed)
+    // A later request can overtake the first one.
+    const [original, ...duplicates] = listTimely(run, topUp)
+      .filter(isConfirmed)
+      .sort((a, b) => a.call.endEvent - b.call.endEvent)
     return duplicates
       .filter(({ balance }) => balance !== original!.balance)
       .map(({ call, id, balance }) => ({
