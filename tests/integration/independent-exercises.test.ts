@@ -193,7 +193,7 @@ test('writes, runs, and grades the starting code on the command line', async () 
   expect(run.out).toContain('A confirmed order was not charged.')
   expect(await cli('--code', 'answer', '--fail-on-violation')).toMatchObject({
     code: 3,
-    out: expect.stringMatching(/✗ Each confirmed .*\(not tested\).*injected.*observed/s),
+    out: expect.stringMatching(/✗ Each confirmed .*\(no verdict yet\).*injected.*observed/s),
   })
 
   writeFileSync(shop, createShop(chargeOrder))

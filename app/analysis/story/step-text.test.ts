@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
-import { shortenData } from './step-text.ts'
+import { TestTraceWriter } from '../../../tests/fixtures/trace.ts'
+import { httpProtocol } from '../../model/trace/http-message-payloads.ts'
+import { formatResponse, shortenData } from './step-text.ts'
 
 const orders = ['ann', 'bob', 'nia', 'eve'].map((name, id) => `{ id: ${id}, customer: '${name}' }`)
 
@@ -23,4 +25,13 @@ test('a field that the message mentions takes precedence', () => {
 test('text with unbalanced brackets is shortened too', () => {
   for (const text of ['[{ a: 1, b: ('.repeat(300), "]] it's, a {test ".repeat(200)])
     expect(shortenData(text, 56, []).length).toBeLessThan(160)
+})
+
+test('a response omits the headers that every server adds', () => {
+  const writer = new TestTraceWriter()
+  const headers = { date: 'Mon, 04 Jan 2027 16:27:36 GMT', server: 'waitress', etag: 'a' }
+  const payload = { protocol: httpProtocol, status: 200, headers, body: '{"balance":190}' }
+  const value = writer.row('send', { lane: 'app', peer: 'account', name: 'POST /top-ups' })
+  const row = writer.row('reply', { lane: 'account', name: 'POST /top-ups', value, payload })
+  expect(formatResponse(writer.reader(), row)).toBe('200 · etag: a · balance: 190')
 })

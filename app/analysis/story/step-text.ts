@@ -33,7 +33,7 @@ function formatHttp(trace: TraceReader, row: number, head: string, message: Http
   const decoded = decodeRpcBody(trace, row, readContentType(message), message, side)
   if (decoded !== null) return [head, formatBody(decoded)].filter(Boolean).join(' · ')
   const fields = Object.entries(headers)
-    .filter(([name]) => !/^(content-(type|length)|host)$/.test(name))
+    .filter(([name]) => !/^(content-(type|length)|host|date|server)$/.test(name))
     .map(([name, value]) => `${name}: ${value}`)
     .filter((field) => field !== 'accept-encoding: identity')
   return [head, ...fields, formatBody(body)].filter(Boolean).join(' · ')

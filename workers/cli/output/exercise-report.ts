@@ -123,7 +123,7 @@ const marks = { met: '✓', failed: '✗', untested: '·' } as const
 const markStyles = { met: 'green', failed: 'red', untested: 'dim' } as const
 
 export function formatMarked(terminal: Terminal, state: RequirementState, text: string): string[] {
-  const label = state === 'untested' ? `${text} (not tested)` : text
+  const label = state === 'untested' ? `${text} (no verdict yet)` : text
   const lines = formatText(terminal, `  ${marks[state]} `, label)
   return lines.map((line) => terminal.style(markStyles[state], line))
 }
