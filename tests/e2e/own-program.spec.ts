@@ -46,6 +46,11 @@ test('Solve writes a starter, and follows the checks of the program', async ({ o
     expect(await findAxeViolations(page, { within: '.solve' })).toEqual([])
     await result.getByRole('button', { name: 'Step through it' }).click()
     await expect(page.locator('.replay-line')).toContainText('identical')
+    await expect(page.getByRole('button', { name: 'Whole run', pressed: true })).toBeVisible()
+    await expect(page.locator('.answer-bar')).toContainText('your program, which replaced order')
+    await expect(page.getByRole('toolbar', { name: 'Run' })).not.toContainText('Variant')
+    await page.getByRole('tab', { name: /^Code/ }).click()
+    await expect(page.getByText('This file did not run.')).toBeVisible()
     await page.getByRole('button', { name: 'Back to the exercise' }).click()
   })
 

@@ -43,6 +43,10 @@ const getOpenedInputs = (): CompleteInputSettings =>
  */
 export const isLiveRecordingOpen = (): boolean => getOpenedInputs().liveRecording !== undefined
 
+/** Returns the service that an outside program replaced in the open recording, if any. */
+export const findReplacedService = (): string | undefined =>
+  getOpenedInputs().liveRecording?.program?.service
+
 /** Makes the next run use the scenario and the saved inputs again. */
 export function forgetLiveRecording(): void {
   runSettingsStore.set({ openedInputs: noInputs, knobs: {}, withoutScenarioFaults: false })

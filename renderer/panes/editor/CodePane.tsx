@@ -11,7 +11,9 @@ import { type LabState, labStore, type OpenLabState } from '../../base/store/lab
 import { isCodeLocked } from '../../base/store/locked-variant.ts'
 import { resetUserEdits, undoUserEditsReset } from '../../base/store/reset-edits.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { findReplacedService } from '../../base/store/saved-inputs.ts'
 import {
   getVariantFileText,
   isUserAddedModule,
@@ -69,6 +71,7 @@ function OpenCode(
   useCodeCommands(state, contents)
   useEditorFollowsRun()
   useVariantRunComparison(state)
+  const replaced = useStore(runSettingsStore, findReplacedService)
   return (
     <>
       {hasFileTabs && <FileTabs state={state} contents={contents} />}
@@ -79,6 +82,9 @@ function OpenCode(
             {t('editor.editInCopy')}
           </Button>
         </div>
+      )}
+      {replaced !== undefined && state.file === `${replaced}.ts` && (
+        <p className="read-only-note">{t('program.replacedFile')}</p>
       )}
       <SdkNote state={state} />
       <div className="rest">

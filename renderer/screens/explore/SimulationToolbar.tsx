@@ -14,7 +14,7 @@ import {
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { runSettingsStore, type ScenarioDescription } from '../../base/store/run-settings.ts'
-import { isLiveRecordingOpen } from '../../base/store/saved-inputs.ts'
+import { findReplacedService, isLiveRecordingOpen } from '../../base/store/saved-inputs.ts'
 import { listLabVariants } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { panesStore, showRunView, toggleToolPanel } from '../../base/store/visible-panes.ts'
@@ -39,6 +39,7 @@ export function SimulationToolbar() {
   const tool = useStore(panesStore, (state) => state.tool)
   const isLabSystem = !useStore(labStore, hasOwnSystem)
   const isRecording = useStore(runSettingsStore, isLiveRecordingOpen)
+  const isProgram = useStore(runSettingsStore, findReplacedService) !== undefined
   return (
     <ControlToolbar label={t('stage.run')} className="stage-head">
       <RunButton ready={scenario !== undefined} />
@@ -48,7 +49,7 @@ export function SimulationToolbar() {
           {t('live.go')}
         </Button>
       )}
-      {scenario && isLabSystem && <VariantMenu />}
+      {scenario && isLabSystem && !isProgram && <VariantMenu />}
       {isRecording && (
         <Button inToolbar weight="quiet" icon="cross" onClick={closeLiveRecording}>
           {t('live.closeRecording')}

@@ -3,6 +3,8 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { isLabOpen, type LabState, labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
+import { runSettingsStore } from '../../base/store/run-settings.ts'
+import { findReplacedService } from '../../base/store/saved-inputs.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
@@ -16,13 +18,16 @@ import './answer-bar.css'
 export function AnswerBar() {
   const state = useStore(labStore, (all) => all)
   const isInExplore = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
+  const service = useStore(runSettingsStore, findReplacedService)
   const { contents } = state
   const exercise = getAnsweredExercise(state)
   const code = findExerciseCode(contents, exercise)
   if (code === undefined || !isInExplore) return null
   const { title = code.exercise } =
     contents?.summary.description?.exercises.find(({ id }) => id === exercise) ?? {}
-  const explanation = explainDisplayedCode(state, code.editable.join(', '))
+  const explanation = service
+    ? t('program.recording', { service })
+    : explainDisplayedCode(state, code.editable.join(', '))
   return (
     <section className="answer-bar" aria-label={t('exercise.answerBar')}>
       <Icon name="pencil" size={14} />

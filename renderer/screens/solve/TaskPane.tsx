@@ -92,7 +92,7 @@ export function TaskPane(props: {
           </div>
         )}
         {/* What is measured can name the cause of an incident. */}
-        {targets.length > 0 && !state.hidesFaults && (
+        {targets.length > 0 && !state.hidesFaults && !program && (
           <>
             <h2>{t('exercise.targets')}</h2>
             <TargetList targets={targets} results={failure ? [] : results} />

@@ -9,6 +9,7 @@ import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
+import { panesStore, showRunView } from '../../../base/store/visible-panes.ts'
 import { StoryCaption, StoryDrawing } from '../../../panes/story/StoryDrawing.tsx'
 import { openReplay } from '../../../workspace/replay/replay-verification-store.ts'
 import { formatFaultDescription } from '../../../workspace/run-settings/fault-descriptions.ts'
@@ -81,6 +82,9 @@ function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: '
   const services = contents.summary.description?.services ?? []
   async function showEvent(event: number): Promise<void> {
     await openReplay(await getRpcClient().readStarterReplay(program.key), t('program.title'))
+    // A program has no lines, and its statements belong to no request.
+    panesStore.set({ traceMode: 'sequence', showsWholeRun: true })
+    showRunView('trace')
     if (event > 0) selectEvent(event)
   }
   // The witness is often the end of the run, so stepping starts where the failed request begins.
@@ -146,7 +150,10 @@ function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: '
           </p>
         )}
       </div>
-      <Output key={check.at} lines={report.output} />
+      {/* A history needs the width more than an empty output does. */}
+      {(story === null || report.output.length > 0) && (
+        <Output key={check.at} lines={report.output} />
+      )}
     </Panel>
   )
 }
