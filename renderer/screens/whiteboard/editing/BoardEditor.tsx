@@ -35,7 +35,7 @@ import {
   toHeld,
   watchDrag,
 } from './board-actions.ts'
-import { findNeighbor, listHandles, readTarget } from './board-elements.ts'
+import { findDropElement, findNeighbor, listHandles, readTarget } from './board-elements.ts'
 import { HeldCard } from './HeldCard.tsx'
 import { SettingsPopover } from './SettingsPopover.tsx'
 import { ViewBar } from './ViewBar.tsx'
@@ -99,7 +99,7 @@ export function BoardEditor(props: {
   useEffect(() => setTabStop(listHandles('[tabindex="0"]')[0] ?? listHandles()[0]))
 
   const onClick = (event: MouseEvent) => {
-    const target = readTarget(event.target)
+    const target = readTarget(held && event.detail > 0 ? findDropElement(event) : event.target)
     if (target === null) return
     if (board && held) return drop(board, held, target, event.detail > 0 ? event : undefined)
     if (board && (event.target as Element).closest('[data-vacant]'))

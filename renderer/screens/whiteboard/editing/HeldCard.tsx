@@ -8,7 +8,7 @@ import { getItemName } from '../model/place-items.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
 import { findRouteId, type Target } from '../model/targets.ts'
 import { viewStore } from '../model/view-store.ts'
-import { readTarget } from './board-elements.ts'
+import { findDropElement, readTarget } from './board-elements.ts'
 
 const [cardWidthPx, cardHeightPx] = [260, 120]
 
@@ -34,9 +34,10 @@ export function HeldCard({ design, held }: { design: BoardDesign; held: Held }) 
     const listeners = new AbortController()
     const options = { signal: listeners.signal, capture: true }
     let followsPointer = false
-    const followPointer = ({ clientX: x, clientY: y, target }: PointerEvent) => {
+    const followPointer = (event: PointerEvent) => {
       followsPointer = true
-      setPosition({ x, y, element: target as Element })
+      const element = findDropElement(event) ?? (event.target as Element)
+      setPosition({ x: event.clientX, y: event.clientY, element })
     }
     const followFocus = ({ target }: FocusEvent) => {
       const element = target as Element

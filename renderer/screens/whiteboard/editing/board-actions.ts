@@ -22,6 +22,7 @@ import {
 } from '../model/targets.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
 import {
+  findDropElement,
   focusTarget,
   listHandles,
   type Pointer,
@@ -157,7 +158,7 @@ export function watchDrag(
       pickUp(held)
     },
     onEnd(event) {
-      const target = event && readTarget(document.elementFromPoint(event.clientX, event.clientY))
+      const target = event && readTarget(findDropElement(event))
       if (target && viewStore.get().held === held) drop(design, held, target, event)
       else viewStore.set({ held: null })
     },

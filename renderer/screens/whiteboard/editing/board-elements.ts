@@ -16,6 +16,24 @@ export function readTarget(element: EventTarget | null): Target | null {
 
 export type Pointer = Pick<MouseEvent, 'clientX' | 'clientY'>
 
+/** Returns the element below the pointer or, on an arrow, its nearest step that takes the part. */
+export function findDropElement({ clientX, clientY }: Pointer): Element | null {
+  const element = document.elementFromPoint(clientX, clientY)
+  const arrow = element?.closest<HTMLElement>('[data-target]')?.dataset.arrow
+  if (arrow === undefined) return element
+  const measureDistance = (slot: HTMLElement): number => {
+    const { left, right, top, bottom } = slot.getBoundingClientRect()
+    // The steps form a list with a ragged edge, so their widths must not decide.
+    const horizontalPx = Math.max(left - clientX, clientX - right, 0)
+    const verticalPx = Math.abs((top + bottom) / 2 - clientY)
+    return verticalPx + horizontalPx / 100
+  }
+  const slots = listHandles('[data-accepts=true]').filter(
+    (slot) => slot.closest<HTMLElement>('[data-arrow]')?.dataset.arrow === arrow,
+  )
+  return slots.sort((a, b) => measureDistance(a) - measureDistance(b))[0] ?? element
+}
+
 /** Returns the point of the overview below the pointer, except on "Any empty space". */
 export function toDrawingPoint({ clientX, clientY }: Pointer): Point | undefined {
   const plane = document.querySelector<HTMLElement>('.board-editor .overview-plane')

@@ -94,6 +94,7 @@ export function Overview(props: {
                         .every(({ isAsync }) => isAsync)
                     }
                     data-harm={arrow.legs.some((leg) => isHarmful(scene, leg))}
+                    data-arrow={arrow.key}
                     data-target={JSON.stringify(findArrowTarget(scene, arrow, numbers))}
                   >
                     <Line path={layout?.paths.get(arrow.key) ?? []} />
@@ -140,6 +141,7 @@ export function Overview(props: {
                       key={arrow.key}
                       className="overview-label"
                       data-kind={arrow.kind}
+                      data-arrow={arrow.key}
                       data-target={JSON.stringify(findArrowTarget(scene, arrow, numbers))}
                       {...place(arrow.key, true)}
                     >
