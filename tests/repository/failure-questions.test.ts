@@ -90,6 +90,18 @@ test('the question does not present an instance that ran out of memory as a faul
   expect(askAboutFailure([], { requirements, bottleneck })).toMatch(/^Users got/)
 })
 
+test('the question does not name an outage if the result shows an overload', () => {
+  const reason = '631 of 817 requests failed. The first was resolve at 3 s, while db was down.'
+  const requirements = [fail('availability', reason)]
+  const measurements = { exhausted: { machine: 'database/db' } } as DesignResult['measurements']
+  const failure = {
+    requirement: 'availability',
+    findings: [],
+  } as unknown as DesignResult['failure']
+  expect(askAboutFailure([], { requirements, measurements })).toMatch(/^Users got/)
+  expect(askAboutFailure([], { requirements, measurements, failure })).toContain('`db` was down')
+})
+
 test.each([
   ['cache was partitioned', '`cache` was cut off from the other machines'],
   ['database/db was lost permanently and had no standby', '`db` was lost permanently'],

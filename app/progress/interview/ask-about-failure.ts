@@ -20,7 +20,7 @@ export interface FailureQuestion {
 export function askAboutFailure(
   questions: readonly FailureQuestion[],
   result: Pick<DesignResult, 'requirements' | 'failure' | 'error'> &
-    Partial<Pick<DesignResult, 'cause' | 'bottleneck'>>,
+    Partial<Pick<DesignResult, 'cause' | 'bottleneck' | 'measurements'>>,
 ): string | undefined {
   const failed = result.error ? undefined : findFirstFailure(result)
   if (failed === undefined) return undefined
@@ -38,7 +38,10 @@ export function askAboutFailure(
     `Your design broke the requirement “${name}.” How?`
   // An instance that is down because of its own memory is a symptom, and not the scenario's fault.
   const hasExhaustedMemory = `${result.cause} ${result.bottleneck}`.includes('ran out of memory')
-  const fault = hasExhaustedMemory ? undefined : findFault(failed)
+  // The result of an overload shows the exhausted machine, and not the outages of the scenario.
+  const isOverload =
+    result.measurements?.exhausted && (result.failure?.isOverload ?? !result.failure)
+  const fault = hasExhaustedMemory || isOverload ? undefined : findFault(failed)
   return fault ? `In this scenario, ${fault}. ${question}` : question
 }
 
