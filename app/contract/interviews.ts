@@ -51,7 +51,10 @@ const record = createTitledObjectSchema('InterviewRecord', {
     designResultSchema.pick({ stage: true, passed: true, complete: true, bill: true }).extend({
       failed: designResultSchema.shape.requirements,
       error: z.string().optional(),
-      latency: z.object({ p99Ms: z.number().nullable(), limitMs: z.number() }).optional(),
+      /** Records of release 0.8.0 and earlier do not have the `trial` that was measured. */
+      latency: z
+        .object({ p99Ms: z.number().nullable(), limitMs: z.number(), trial: z.string().optional() })
+        .optional(),
       /** The board that was judged. Versions 1 and 2 do not store it. */
       board: board.optional(),
       /** What the interviewer asked about the failed requirement with this ID. */

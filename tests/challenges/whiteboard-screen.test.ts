@@ -23,9 +23,14 @@ import {
   buildDesignGraph,
   getBoxKey,
 } from '../../renderer/screens/whiteboard/model/design-graph.ts'
+import { quoteStep } from '../../renderer/screens/whiteboard/model/label-step.ts'
 import { layOutTrees, type Tree } from '../../renderer/screens/whiteboard/model/lay-out-trees.ts'
-import { listCautions } from '../../renderer/screens/whiteboard/model/list-cautions.ts'
+import {
+  listCacheRisks,
+  listCautions,
+} from '../../renderer/screens/whiteboard/model/list-cautions.ts'
 import { listDifferences } from '../../renderer/screens/whiteboard/model/list-differences.ts'
+import { describeStores } from '../../renderer/screens/whiteboard/model/place-items.ts'
 import { type Held, planDrop } from '../../renderer/screens/whiteboard/model/plan-drop.ts'
 import { type Target, toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
@@ -99,7 +104,7 @@ describe('edits', () => {
         { type: 'table', kind: 'table', table: 'links' },
         toMachinePlace('cache', 'cache'),
       ),
-    ).toThrow('Database')
+    ).toThrow('only in a database')
   })
 
   test('a database that is dropped on an unplaced table stores it', () => {
@@ -189,7 +194,35 @@ test('a brief states a requirement once, in its strictest form', () => {
   ])
 })
 
+test('sentences name a step by its label on the board, and a store in words', () => {
+  const design = analyze(plain)
+  expect(['clearLinks', 'findLink', 'links'].map((name) => quoteStep(design, name))).toEqual([
+    '“Disable link”',
+    '“Find link”',
+    'links',
+  ])
+  expect(describeStores(design, 'links')).toContain('store links only in a database.')
+})
+
 describe('cautions', () => {
+  test('a single cache is a risk unless it fails in the busiest scenario', () => {
+    const list = (board: Board, stage: number) =>
+      listCacheRisks(analyze(board), stage).map(({ text }) => text)
+    expect(list(cached, 3)).toEqual([expect.stringMatching(/^`cache` .* go to the database/)])
+    expect(list(cached, 2)).toEqual([])
+    expect(list(plain, 3)).toEqual([])
+    expect(list(changeBoard(cached, { 'system.caches.cache.standby': 'b' }), 3)).toEqual([])
+  })
+
+  test('a cache that requests do not skip is a single point of failure', () => {
+    const hops = cached.routes.findLink!.map((hop) =>
+      hop.part === 'cache' ? { ...hop, onOutage: 'fail' as const } : hop,
+    )
+    const design = analyze({ ...cached, routes: { ...cached.routes, findLink: hops } })
+    expect(listCautions(design, 3).join()).toContain('cannot continue without it')
+    expect(listCacheRisks(design, 3)).toEqual([])
+  })
+
   test.each(challenges)(
     'report missing indexes, but none in the references of $id',
     (challenge) => {

@@ -100,7 +100,9 @@ test('a guided interview survives a restart and its clock, and reports mistakes'
   await test.step('the debrief links the mistakes, and a new interview starts over', async () => {
     await expect(region('Clarify')).toContainText('Not asked: Can a link change')
     await expect(region('Estimate')).toContainText(/2 of 4.*0\.25 TB.*Skipped.*you assumed 50, but/)
-    await expect(region('Design')).toContainText(/1 attempt · 1 hint · P99 latency \d+ ms.*\$50/)
+    await expect(region('Design')).toContainText(
+      /1 attempt · 1 hint · P99 latency \d+ ms in “.*\$50/,
+    )
     const link = region('Design').getByRole('link').first()
     await expect(link).toHaveAttribute('href', '#idempotency')
     await expect(region('Final board')).toContainText('from the reference design of stage 1')

@@ -34,7 +34,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await expect(board).toContainText('The busiest machine is', { timeout: 120_000 })
     await button('Queue').click()
     await button(/^Arrow findLink/).click()
-    await expect(page.getByText(/^The caller needs the result of findLink/)).toBeVisible()
+    await expect(page.getByText(/^The caller needs the result of “Find link”/)).toBeVisible()
     await expect(button('Undo')).toBeDisabled()
   })
 
@@ -82,7 +82,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await button('Replica').press('Space')
     await expect(button(/^Arrow findLink/)).toBeFocused()
     await press('Space')
-    const popover = page.getByRole('dialog', { name: 'Replica on findLink' })
+    const popover = page.getByRole('dialog', { name: 'Replica on “Find link”' })
     await expect(popover).toBeFocused()
     await press('Escape')
     await button('Check').press('Enter')
@@ -123,16 +123,16 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
 
   await test.step('the lanes show only the selected operation', async () => {
     await button('Routes').click()
-    await expect(page.locator('.board-label')).toHaveText(['findLink'])
+    await expect(page.locator('.board-label')).toHaveText(['Find link'])
     await button('Shorten').click()
-    await expect(page.locator('.board-label')).toHaveText(['saveLink'])
+    await expect(page.locator('.board-label')).toHaveText(['Save link'])
     await button('Overview').click()
   })
 
   await test.step('a failure lists its decisions, and an edit closes it', async () => {
     await submit('Stage 1 failed')
     const history = page.getByRole('list', { name: /^History of/ })
-    await expect(history).toContainText(/saveLink commits.*repeats request A.*A second row/)
+    await expect(history).toContainText(/“Save link” commits.*repeats request A.*A second row/)
     await expectAccessible()
     await button('Show all machines in this run').click()
     await expect(page.locator('.overview-step[data-harm=true]')).toContainText(

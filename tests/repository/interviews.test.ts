@@ -2,12 +2,15 @@
 
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { gradeQuestion } from '../../app/content/guide/grade-question.ts'
 import { findGuideHeading } from '../../app/content/guide/parse-guide.ts'
+import type { DesignResult } from '../../app/contract/challenges.ts'
 import type { InterviewRecord } from '../../app/contract/interviews.ts'
-import { getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { getKit, getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { formatKitTables } from '../../app/progress/interview/format-kit-model.ts'
 import {
+  addSubmission,
   advance,
   createRecord,
   getAgenda,
@@ -16,6 +19,7 @@ import {
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
 import { chooseRisks, riskQuestions } from '../../app/progress/interview/risk-questions.ts'
 import { getAssumptionKey, selectQuestions } from '../../app/progress/interview/select-questions.ts'
+import { summarizeInterview } from '../../app/progress/interview/summarize-interview.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
 import { readContentIdTable } from '../../scripts/release/released-content-ids.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
@@ -28,7 +32,7 @@ const files = readChallenges(patterns).map((challenge) => {
   const record = createRecord(getStartingBoard(challenge), '2026-01-01T00:00:00.000Z', true)
   const select = (changes: Partial<InterviewRecord> = {}) =>
     selectQuestions(parseInterview(id, markdown), { ...record, ...changes })
-  return { id, markdown, record, select }
+  return { id, challenge, markdown, record, select }
 })
 
 function canReview(review: string): boolean {
@@ -102,6 +106,69 @@ test.each(files)('one estimate of $id is graded by the learner’s assumption', 
   expect(gradeQuestion(graded, [typical!.items[0]!.text]).isMissed).toBe(true)
 })
 
+test.each(files)('the tables of $id state the indexes that they start with', ({ challenge }) => {
+  const kit = getKit(challenge)
+  for (const table of kit.tables.filter(({ stores }) => stores.includes('database'))) {
+    const text = formatKitTables({ ...kit, tables: [table] }, table.stage)
+    const key = table.primaryKey
+      ? `primary key \`(${table.primaryKey.join(', ')})`
+      : 'no primary key'
+    expect(text).toContain(key)
+    expect(text).toMatch(table.primaryKey || table.jsonIndex ? /no other index\.$/ : /no index\.$/)
+  }
+  for (const { unique = [], indexes = [] } of Object.values(getStartingBoard(challenge).tables))
+    expect([...unique, ...indexes]).toEqual([])
+})
+
+describe('the summary of a stage', () => {
+  const { id, challenge, markdown, record } = files.find((file) => file.id === 'url-shortener')!
+  const started = { ...record, firstStage: 3, reached: { ...record.reached, design: 3 } }
+  const summarize = (submissions: InterviewRecord['submissions']) =>
+    summarizeInterview(parseInterview(id, markdown), challenge.spec, { ...started, submissions })
+      .stages[0]!
+  const latency = { p99Ms: 30, limitMs: 300 }
+  const pass = { stage: 3, passed: true, complete: true, bill: 160, failed: [], latency }
+  const slow = {
+    ...({ id: 'latency', name: 'Latency', trial: 'takedowns', status: 'failed' } as const),
+    ...{ measured: 1500, limit: 1200, unit: 'ms' },
+  }
+  const failure = { ...pass, passed: false, failed: [slow] }
+
+  test('has the worst latency of the measured scenario, and names that scenario', () => {
+    const result = {
+      ...pass,
+      requirements: [
+        { ...slow, trial: 'basic', status: 'passed', measured: 20 },
+        { ...slow, status: 'passed', measured: 900 },
+      ],
+      measurements: { trial: 'takedowns', p99Ms: 400, limitMs: 1200 },
+    } as unknown as DesignResult
+    expect(summarize(addSubmission(started, result, []).submissions)).toMatchObject({
+      final: { latency: { p99Ms: 900, limitMs: 1200 } },
+      measuredScenario: 'Takedowns during faults',
+    })
+  })
+
+  test('names the scenario of a record that did not store it', () => {
+    expect(summarize([pass]).measuredScenario).toBe('Peak load')
+    expect(summarize([failure]).measuredScenario).toBe('Takedowns during faults')
+  })
+
+  test('tells whether the last attempt passed', () => {
+    const attempts = [[], [pass, failure], [failure, pass]]
+    expect(attempts.map((list) => summarize(list).hasPassedLastAttempt)).toEqual([
+      false,
+      false,
+      true,
+    ])
+  })
+})
+
+test.each(files)('$id asks once about the failure of a single cache', ({ select }) => {
+  const ids = select({ risks: ['misses'] }).discuss.map(({ id }) => id)
+  expect(ids.filter((id) => ['risk-misses', 'cache-failure'].includes(id))).toHaveLength(1)
+})
+
 test('the two most harmful risks of a board come before the other follow-up questions', () => {
   const risks = chooseRisks([
     { kind: 'zone' },
@@ -117,7 +184,7 @@ test('the two most harmful risks of a board come before the other follow-up ques
   ])
   // Answers are stored under these IDs.
   expect(riskQuestions.map(({ id }) => id).join(' ')).toBe(
-    'risk-standby risk-duplicate risk-shards risk-scan risk-zone risk-cache risk-broker risk-instance',
+    'risk-standby risk-duplicate risk-shards risk-scan risk-zone risk-cache risk-broker risk-instance risk-misses',
   )
 })
 

@@ -2,6 +2,7 @@
 import type { DesignRequirement, DesignResult } from '../../contract/challenges.ts'
 import type { InterviewPhase, InterviewRecord } from '../../contract/interviews.ts'
 import { findFirstFailure, listViolations } from '../../design/diagnosis/list-violations.ts'
+import type { DesignMeasurements } from '../../design/diagnosis/measurement-types.ts'
 import type { Board } from '../../design/whiteboard/board-types.ts'
 import { askAboutFailure, type FailureQuestion } from './ask-about-failure.ts'
 
@@ -97,6 +98,15 @@ function listExplainedViolations(result: Omit<DesignResult, 'files'>): DesignReq
   })
 }
 
+/** The measurements cover one run of a trial, whereas its requirement has the worst of all runs. */
+function findLatency(
+  { requirements }: Pick<DesignResult, 'requirements'>,
+  { trial, p99Ms, limitMs }: DesignMeasurements,
+): { p99Ms: number | null; limitMs: number; trial: string } {
+  const judged = requirements.find((item) => item.id === 'latency' && item.trial === trial)
+  return { p99Ms: judged ? judged.measured : p99Ms, limitMs, trial }
+}
+
 /** The question is stored, so that a later wording cannot change what the user has answered. */
 export function addSubmission(
   record: InterviewRecord,
@@ -113,7 +123,7 @@ export function addSubmission(
     bill,
     failed: listExplainedViolations(result),
     ...(error && { error: error.message }),
-    ...(measurements && { latency: { p99Ms: measurements.p99Ms, limitMs: measurements.limitMs } }),
+    ...(measurements && { latency: findLatency(result, measurements) }),
     ...(board && { board }),
     ...(text && { question: { requirement: findFirstFailure(result)!.id, text } }),
   }

@@ -10,6 +10,7 @@ export type RiskKind =
   | 'cache'
   | 'broker'
   | 'instance'
+  | 'misses'
 
 /** What a question can name without saying what is wrong with it. */
 export interface RiskSubject {
@@ -35,12 +36,18 @@ export function askAboutRisk(kind: RiskKind, { name, details = [] }: RiskSubject
       return `Zone \`${name}\` loses power. What do users see, and what would you change?`
     case 'cache':
       return `\`${name}\` crashes and stays down for ten minutes. What do users see, and what would you change?`
+    case 'misses':
+      return `\`${name}\` fails at the highest load. Where do its reads go, and what would you change?`
     case 'broker':
       return 'A node of the broker loses its disk. What happens, and what would you change?'
     case 'instance':
       return `A machine that runs \`${name}\` stays down for ten minutes. What happens, and what would you change?`
   }
 }
+
+/** An interview can have its own question about the failure of a cache. */
+export const coversRisk = ({ id }: Pick<InterviewQuestion, 'id'>, kind: string): boolean =>
+  id === `risk-${kind}` || (kind === 'misses' && id === 'cache-failure')
 
 const maxRiskQuestions = 2
 
@@ -150,5 +157,16 @@ export const riskQuestions = [
     A timer then runs in every instance. If its job must run only once per interval, such as
     admitting buyers at a fixed rate, the instances share that limit in a store or elect a leader
     with a lease.`,
+  ),
+  createQuestion(
+    'misses',
+    'What happens to the database if this cache fails at the highest load, and what do you change?',
+    'caching',
+    `Every read becomes a miss. If the cache answered 80% of the reads, the database gets five
+    times as many, and a replacement for the cache starts empty. I add a standby in another zone,
+    or I shard the cache so that one failure loses only a part of it.
+
+    I also limit the concurrent reads of the database and reject the excess, so that it keeps
+    answering while the cache fills.`,
   ),
 ]

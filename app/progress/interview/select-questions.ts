@@ -3,7 +3,7 @@ import { parseEstimate } from '../../content/guide/parse-estimate.ts'
 import { formatEstimate } from '../../content/guide/units.ts'
 import type { InterviewRecord } from '../../contract/interviews.ts'
 import type { Assumption, Interview, InterviewQuestion } from './parse-interview.ts'
-import { riskQuestions } from './risk-questions.ts'
+import { coversRisk, riskQuestions } from './risk-questions.ts'
 
 export interface AskedQuestion extends InterviewQuestion {
   /** The value that the learner chose for the question's assumption. */
@@ -26,7 +26,9 @@ export function selectQuestions(interview: Interview, record: InterviewRecord) {
       .filter(({ id }) => isAsked(id))
       .map((question) => applyAssumption(question, answers[getAssumptionKey(question.id)]?.[0]))
   const items = interview.clarify.items.filter(({ id }) => isAsked(`clarify/${id}`))
-  const aboutBoard = risks.flatMap((risk) => riskQuestions.filter(({ kind }) => kind === risk))
+  const aboutBoard = risks
+    .filter((risk) => !interview.discuss.some((question) => coversRisk(question, risk)))
+    .flatMap((risk) => riskQuestions.filter(({ kind }) => kind === risk))
   return {
     clarify: { ...interview.clarify, items },
     estimate: select(interview.estimate),

@@ -4,6 +4,7 @@ import { gradeQuestion } from '../../content/guide/grade-question.ts'
 import type { DesignRequirement } from '../../contract/challenges.ts'
 import type { InterviewRecord } from '../../contract/interviews.ts'
 import type { ChallengeSpec } from '../../design/challenge/challenge-types.ts'
+import { findEstimatedTrial } from '../../design/challenge/design-workspace.ts'
 import { isSystematic } from '../../design/challenge/plan-runs.ts'
 import { groupBy } from '../../model/trace/collections.ts'
 import { getFailureAnswerKey, getStageRange, ownQuestionsKey } from './interview-progress.ts'
@@ -93,6 +94,12 @@ function summarizeStage(spec: ChallengeSpec, record: InterviewRecord, stage: num
     item.failed.map((requirement) => ({ requirement, number: index + 1 })),
   )
   const groups = groupBy(failed, ({ requirement: { trial, id, lab } }) => `${trial}/${id}/${lab}`)
+  const final = submissions.findLast(({ passed }) => passed) ?? submissions.at(-1)
+  // The judge measures the trial that failed, or else the busiest one. Old records do not name it.
+  const measuredTrial =
+    final?.latency?.trial ??
+    final?.failed.find(({ trial }) => trial !== null)?.trial ??
+    findEstimatedTrial(spec, stage)
   return {
     stage,
     title,
@@ -101,7 +108,10 @@ function summarizeStage(spec: ChallengeSpec, record: InterviewRecord, stage: num
     hints: record.hints.filter((item) => item === stage).length,
     isCopied: record.copied.includes(stage),
     /** The last pass, or else the last submission. */
-    final: submissions.findLast(({ passed }) => passed) ?? submissions.at(-1),
+    final,
+    /** The title of the scenario to which the latency of `final` belongs. */
+    measuredScenario: spec.trials[measuredTrial]?.title ?? measuredTrial,
+    hasPassedLastAttempt: submissions.at(-1)?.passed === true,
     review: trials.map((id) => spec.trials[id]!).findLast((trial) => !isSystematic(trial))!.remedy,
     repairs: listRepairs(record, stage),
     failures: [...groups].map(([key, group]) => {

@@ -4,7 +4,11 @@ import type { ReactNode } from 'react'
 import { formatGuideUrlHash } from '../../../app/content/guide/guide-url.ts'
 import { formatEstimate } from '../../../app/content/guide/units.ts'
 import { asksFirst } from '../../../app/progress/interview/interview-progress.ts'
-import { askAboutRisk, riskQuestions } from '../../../app/progress/interview/risk-questions.ts'
+import {
+  askAboutRisk,
+  coversRisk,
+  riskQuestions,
+} from '../../../app/progress/interview/risk-questions.ts'
 import {
   clarifyingReview,
   type InterviewSummary,
@@ -138,17 +142,37 @@ export function ModelFindings({ models, material, record }: InterviewSummary & I
   ))
 }
 
+/** A stage that the board has not passed is its first risk. */
+export function RiskFindings(props: InterviewSummary & InterviewProps) {
+  const last = props.stages.at(-1)
+  return (
+    <>
+      {last && !last.hasPassedLastAttempt && (
+        <Finding
+          title={t('interview.unpassedStage', { stage: last.stage, attempts: last.submissions })}
+          isCorrect={false}
+          review={false}
+        >
+          <p>{t('interview.unpassedStageHelp')}</p>
+        </Finding>
+      )}
+      <BoardRisks {...props} />
+    </>
+  )
+}
+
 /** A risk that the interviewer did not reach appears as a question, with its answer collapsed. */
-export function RiskFindings({ followUps, ...props }: InterviewSummary & InterviewProps) {
+function BoardRisks({ followUps, stages, ...props }: InterviewSummary & InterviewProps) {
   const { material, record } = props
   const risks = listBoardRisks(props)
   if (risks.length === 0) {
     const { problems } = analyzeBoard(material.boards.kit, record.board, record.reached.design)
-    return <li>{t(problems.length > 0 ? 'interview.unfinishedBoard' : 'interview.noRisks')}</li>
+    if (problems.length > 0) return <li>{t('interview.unfinishedBoard')}</li>
+    return stages.at(-1)?.hasPassedLastAttempt && <li>{t('interview.noRisks')}</li>
   }
-  return riskQuestions.flatMap(({ id, kind, explanation: { markdown, review } }) => {
+  return riskQuestions.flatMap(({ kind, explanation: { markdown, review } }) => {
     const own = risks.filter((risk) => risk.kind === kind)
-    const isAsked = followUps.some((question) => question.id === id)
+    const isAsked = followUps.some((question) => coversRisk(question, kind))
     const stated = asksFirst(record) ? own.slice(0, isAsked ? 1 : 0) : own
     const unasked = own.slice(stated.length).map(({ subject, text }) => (
       <Finding key={text} title={askAboutRisk(kind, subject)} review={false}>
@@ -195,6 +219,7 @@ export function DesignFindings({ stages, material, record }: InterviewSummary & 
               t('interview.latency', {
                 latency: formatLatency(latency.p99Ms),
                 limit: latency.limitMs,
+                scenario: summary.measuredScenario,
               }),
             typeof bill === 'number' && t('interview.bill', { bill, budget }),
             isCopied && t('interview.copied'),

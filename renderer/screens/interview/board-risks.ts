@@ -7,13 +7,15 @@ import {
   riskQuestions,
 } from '../../../app/progress/interview/risk-questions.ts'
 import { analyzeBoard } from '../whiteboard/model/design.ts'
-import { listRisks, type Risk } from '../whiteboard/model/list-cautions.ts'
+import { listCacheRisks, listRisks, type Risk } from '../whiteboard/model/list-cautions.ts'
 import { type InterviewMaterial, type InterviewProps, updateInterview } from './interview-store.ts'
 
 /** Outages count even if the user stopped before the stage that tests them. */
 export function listBoardRisks({ material, record: { board, reached } }: InterviewProps): Risk[] {
   const { kit } = material.boards
-  return listRisks(analyzeBoard(kit, board, Math.max(1, reached.design)), kit.spec.stages.length)
+  const design = analyzeBoard(kit, board, Math.max(1, reached.design))
+  const lastStage = kit.spec.stages.length
+  return [...listRisks(design, lastStage), ...listCacheRisks(design, lastStage)]
 }
 
 interface Wording extends Pick<InterviewQuestion, 'context' | 'text'> {

@@ -1,12 +1,19 @@
-/** The steps of the user's own design have generated names, so their labels appear instead. */
+/** A step appears under the label that it has on its arrow, and not under its name in the code. */
 import { findStep } from '../../../../app/design/whiteboard/board-lookup.ts'
+import { capitalize, separateWords } from '../../../../app/design/whiteboard/code-snippets.ts'
+import type { KitItem } from '../../../../app/design/whiteboard/kit-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import type { Design } from './design.ts'
 
+/** Without a label, this turns `findLink` into "Find link". */
+export const formatItemName = ({ name, label }: KitItem): string =>
+  label ?? capitalize(separateWords(name, ' ').trim())
+
 /** Returns any other name unchanged. */
 export function labelStep(design: Design | null | undefined, route: string): string {
-  const label = design?.mode === 'board' && design.board.model && findStep(design.kit, route)?.label
-  if (!label) return route
+  const step = design?.mode === 'board' && findStep(design.kit, route)
+  if (!step) return route
+  const label = formatItemName(step)
   const [, branch] = route.split(':')
   return branch ? `${label} (${branch})` : label
 }

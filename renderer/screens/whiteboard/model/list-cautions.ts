@@ -1,7 +1,9 @@
 /** Finds the weaknesses of a design that short trials with small tables do not reveal. */
 import { listStageTrials } from '../../../../app/design/challenge/challenge-library.ts'
+import type { FaultRole } from '../../../../app/design/challenge/challenge-types.ts'
 import { challengePlatform } from '../../../../app/design/challenge/platform.ts'
 import { getOwn, selectDeclaration } from '../../../../app/design/whiteboard/board-lookup.ts'
+import { listHopStops } from '../../../../app/design/whiteboard/check-route.ts'
 import type { KitTable } from '../../../../app/design/whiteboard/kit-types.ts'
 import type { RiskKind, RiskSubject } from '../../../../app/progress/interview/risk-questions.ts'
 import { t } from '../../../base/i18n/translate.ts'
@@ -121,12 +123,34 @@ function listServiceCautions({ system, machines }: Design, hasSeveralZones: bool
   })
 }
 
-/** A request can skip a cache of results, but not one that stores a table or carries pushes. */
+const cacheFaults: readonly FaultRole[] = ['each-machine', 'cache-outage']
+
+/** Lists the single caches that shield a database, unless a cache fails in the busiest trial. */
+export function listCacheRisks(design: BoardDesign, stage: number): Risk[] {
+  const { spec, system, routes } = design
+  const trials = listStageTrials(spec, stage).map((id) => spec.trials[id]!)
+  const highestRate = Math.max(...trials.map(({ rate }) => rate))
+  const isTested = trials.some(
+    ({ rate, faults = [] }) =>
+      rate === highestRate && faults.some((fault) => cacheFaults.includes(fault)),
+  )
+  if (isTested) return []
+  const cached = routes
+    .filter(({ store }) => store?.kind === 'database')
+    .flatMap(listHopStops)
+    .flatMap(({ hop }) => (hop.part === 'cache' ? hop.store : []))
+  return Object.entries(system.caches ?? {}).flatMap(([name, { standby, shards = 1 }]) => {
+    if (standby || shards > 1 || !cached.includes(name) || requiresCache(design, name)) return []
+    return { kind: 'misses', subject: { name }, text: t('board.cautionCacheMisses', { name }) }
+  })
+}
+
+/** A request needs a cache that stores a table, carries pushes, or is not skipped in an outage. */
 const requiresCache = ({ routes }: BoardDesign, name: string): boolean =>
   routes.some(
-    ({ store, stops }) =>
-      (store?.kind === 'cache' && store.name === name) ||
-      stops.some(
-        (stop) => stop.type === 'hop' && stop.hop.part === 'pubsub' && stop.hop.store === name,
+    (route) =>
+      (route.store?.kind === 'cache' && route.store.name === name) ||
+      listHopStops(route).some(
+        ({ hop }) => hop.store === name && (hop.part === 'pubsub' || hop.onOutage === 'fail'),
       ),
   )

@@ -16,7 +16,6 @@ import {
   placeTable,
 } from '../../../../app/design/whiteboard/edit-machines.ts'
 import { isHandDrawn, noEntry } from '../../../../app/design/whiteboard/empty-board.ts'
-import type { StoreKind } from '../../../../app/design/whiteboard/kit-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { describeProblem, formatBoxName } from './describe-parts.ts'
 import { analyzeBoard, type BoardDesign } from './design.ts'
@@ -141,8 +140,8 @@ function handleOperation(design: BoardDesign, operation: string, machine: System
 /** Says where a table can be placed, and why it cannot be placed elsewhere. */
 export function describeStores(design: BoardDesign, table: string): string {
   const stores = listMachineKinds(design, { type: 'table', table })
-  const kinds = stores.map((store) => t(`boardPart.${store as StoreKind}`)).join(', ')
-  return t('board.needsStore', { table, kinds })
+  const kinds = stores.map((store) => t('board.inStore', { store }))
+  return t('board.needsStore', { table, kinds: kinds.join(` ${t('board.storeAlternative')} `) })
 }
 
 function storeTable(design: BoardDesign, table: string, machine: SystemPart | null): Drop {

@@ -7,22 +7,17 @@ import {
 } from '../../../../app/design/vocabulary/code-names.ts'
 import { listSteps } from '../../../../app/design/vocabulary/step-options.ts'
 import { listHopStops } from '../../../../app/design/whiteboard/check-route.ts'
-import { capitalize, separateWords } from '../../../../app/design/whiteboard/code-snippets.ts'
-import type { KitItem } from '../../../../app/design/whiteboard/kit-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import type { Scene } from '../drawing/scene.ts'
 import { formatBoxName, summarizeHop } from '../model/describe-parts.ts'
 import type { Design } from '../model/design.ts'
 import { findBox } from '../model/design-graph.ts'
+import { formatItemName } from '../model/label-step.ts'
 import { readRoute } from '../model/readings.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 import { getOverviewKey, type Leg, listLegs, type OverviewBox } from './list-legs.ts'
 import type { LegNumbers } from './number-legs.ts'
 import type { OverviewArrow } from './overview-graph.ts'
-
-/** Without a label, this turns `findLink` into "Find link". */
-export const formatItemName = ({ name, label }: KitItem): string =>
-  label ?? capitalize(separateWords(name, ' ').trim())
 
 /** Returns the inputs that take a leg after a fork, such as "long" or "not long". */
 function describeBranch({ route, firstIndex, hops, to }: Leg): string {

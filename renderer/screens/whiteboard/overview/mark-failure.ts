@@ -10,7 +10,7 @@ import type { FailureMark } from '../drawing/scene.ts'
 import { formatMachineName } from '../model/describe-parts.ts'
 import type { BoardDesign } from '../model/design.ts'
 import { findBox } from '../model/design-graph.ts'
-import { formatItemName } from './describe-legs.ts'
+import { formatItemName } from '../model/label-step.ts'
 import { type Leg, listLegs } from './list-legs.ts'
 
 function containsPlace({ route, hops, call, endsAtHop, role }: Leg, place: BoardPlace): boolean {
