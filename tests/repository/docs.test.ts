@@ -28,6 +28,20 @@ test('no command has a comment, which an interactive zsh would treat as argument
   expect(commented).toEqual([])
 })
 
+test('the pages for users begin their commands with orrery, as the installed app does', () => {
+  const commands = pages
+    .filter((page) => /^docs\/(learn\/|reference\/|author\/(teaching|verify))/.test(page))
+    .flatMap((page) =>
+      // A CI workflow runs the npm package.
+      [
+        ...readRepositoryFile(page).matchAll(
+          /(?<!run: )(npm run (-s )?orrery --|npx orrery) [a-z]+/g,
+        ),
+      ].map(([command]) => `${page}: ${command}`),
+    )
+  expect(commands).toEqual([])
+})
+
 test('each lab has two thumbnails', () => {
   const patterns = path.join(repositoryRoot, 'patterns')
   const missing = listLabIds(patterns).filter((id) =>
