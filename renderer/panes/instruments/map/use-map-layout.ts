@@ -3,6 +3,7 @@ import type { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-t
 import { isRunLive, type RunState } from '../../../workspace/current-run/run-state.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
+import { omitAbsentInstances } from './fit-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import type { SystemTopology } from './layout/topology.ts'
 import { getCachedMapLayout, requestMapLayout, roundMapViewport } from './layout-cache.ts'
@@ -46,7 +47,8 @@ function useTopology(): SystemTopology | null {
     if (!isDone && !isLive && isKnown(groupLanesByNode(indexes).keys())) return cached
     const system = buildSystemTopology(indexes, { shapes, changes })
     // An outside client can add a queue to a live run, and a queue has no lane.
-    if (isLive && isKnown(system.parties.map(({ id }) => id))) return cached
+    if (isLive && cached && isKnown(system.parties.map(({ id }) => id)))
+      return omitAbsentInstances(cached, system)
     if (isDone) systems.set(key, system)
     return system
   }, [indexes, key, isEmpty, traffic, lanes, shapes, changes, isDone, isLive])
