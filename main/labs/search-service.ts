@@ -16,14 +16,17 @@ import { searchContent } from '../../app/content/search/search-content.ts'
 import {
   groupHitsByKind,
   type SearchDocument,
+  type SearchHit,
   SearchIndex,
 } from '../../app/content/search/search-index.ts'
+import { createStarterHit, findNamedLanguage } from '../../app/content/search/starter-hits.ts'
 import { type Subject, SubjectIndex } from '../../app/content/search/subject-index.ts'
 import { TermIndex } from '../../app/content/search/term-index.ts'
 import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import type { GlossaryTerm } from '../../app/model/lab/glossary.ts'
+import { listStarters } from '../../workers/starters.ts'
 import { listSearchableFiles } from '../notebooks/notebook-documents.ts'
 import { NotebookLibrary } from '../notebooks/notebook-library.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
@@ -132,10 +135,22 @@ export class SearchService {
       isPreferred: (place) => place.kind === 'course' && place.course === course,
       isVisible: (place) => this.#isVisible(place),
     })
-    const hits = course === undefined ? found : groupHitsByKind(found, query, 'course')
+    const all = [...this.#findStarters(query), ...found]
+    const hits = course === undefined ? all : groupHitsByKind(all, query, 'course')
     // A query that looks like a typo may match a lab that has not been indexed yet.
     const isWhole = this.#isComplete && this.#notebookIndexing === null
     return { hits: hits.filter(({ suggestion }) => isWhole || suggestion === undefined), isWhole }
+  }
+
+  #findStarters(query: string): SearchHit<SearchHitLocation>[] {
+    const language = findNamedLanguage(query)
+    if (language === undefined) return []
+    return listStarters(this.#catalogue.folder).flatMap((starter) => {
+      const lab = this.#labs.find(({ id }) => id === starter.lab)
+      const exercises = lab && this.#catalogue.getCachedDescription(lab)?.exercises
+      const exercise = exercises?.find(({ id }) => id === starter.exercise)
+      return exercise ? createStarterHit(starter.lab, exercise, language) : []
+    })
   }
 
   #isVisible(place: SearchHitLocation): boolean {

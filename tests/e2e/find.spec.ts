@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
 
 test('opens each search result at its location from any page', async ({ orrery }) => {
   orrery.preferExplore()
@@ -100,4 +101,18 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   await first.click()
   await definition.getByRole('button', { name: /Rate limiting/i }).click()
   await expect(page.getByRole('heading', { name: /Rate limiting/i, level: 1 })).toBeVisible()
+})
+
+test('the name of a language finds the exercises that have starters', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox')
+  await new AppPageObject(page).waitForLab()
+  await page.keyboard.press('ControlOrMeta+k')
+  const dialog = page.getByRole('dialog', { name: 'Find' })
+  for (const name of ['Go', 'Java', 'Python']) {
+    await dialog.getByRole('combobox').fill(name.toLowerCase())
+    const offers = dialog.getByRole('option').filter({ hasText: `Solve this exercise in ${name}.` })
+    await expect(offers).toHaveCount(5)
+  }
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.program-language [aria-pressed=true]')).toHaveText('Python')
 })

@@ -7,6 +7,7 @@ import type { ParsedNote } from '../../model/lab/parse-note.ts'
 import { parseCardMarkdown, parseMarkdownBlocks } from '../lesson/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../lesson/parse-markdown-inline.ts'
 import { blocksToPlainText } from '../lesson/plain-text.ts'
+import type { StarterLanguage } from '../starters/starter-types.ts'
 import { listLessonPassages, type PassageLocation } from './lesson-passages.ts'
 import type { SearchDocument } from './search-index.ts'
 
@@ -37,7 +38,12 @@ export type SearchHitLocation =
   | { readonly kind: 'interview'; readonly challenge: string; readonly question?: string }
   | PassageLocation
   | TermDefinitionLocation
-  | { readonly kind: 'exercise'; readonly lab: string; readonly exercise: string }
+  | {
+      readonly kind: 'exercise'
+      readonly lab: string
+      readonly exercise: string
+      readonly language?: StarterLanguage
+    }
   | {
       readonly kind: 'card'
       readonly lab: string

@@ -100,6 +100,7 @@ async function openLocation(
       else showLessonTab('lesson', { text: location.text })
       return
     case 'exercise':
+      if (location.language) updatePreferences({ programLanguage: location.language })
       showExercise(location.exercise)
       return
     case 'own note':
