@@ -163,3 +163,20 @@ test('a forgotten await is not done, and an expected failure is explained', asyn
   await expect(outcome).toContainText('With the suggested change: It takes')
   await expect(outcome).toContainText('got status 404. This is expected')
 })
+
+test('a change that is too small is compared with the suggested one', async ({ orrery }) => {
+  const page = await orrery.open(
+    '#/courses/cloud-patterns/load-balancing?section=implementation-techniques',
+    {
+      viewport,
+    },
+  )
+  await openExperiment(page, 'Implementation techniques', 'Write it')
+  await page.keyboard.press('End')
+  await page.keyboard.press('Shift+Home')
+  await page.keyboard.insertText('await channel.prefetch(5)')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(page.locator('.result-verdict')).toContainText(
+    'The suggested change makes this requirement fail, but your code still meets it: The slow',
+  )
+})
