@@ -1,7 +1,9 @@
 /** Runs the Connect libraries in the simulation, and reads their messages in the trace. */
 import { afterAll, expect, test } from 'vitest'
 import { listExampleInputs } from '../../app/analysis/inputs/recorded-inputs.ts'
+import { ServedRequestIndex } from '../../app/analysis/overview/served-requests.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import { IndexedTrace } from '../../app/model/trace/indexes/indexed-trace.ts'
 import { describeEventDetail } from '../../app/model/trace/text/describe-event.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
@@ -54,13 +56,25 @@ test('sends a recorded call again as JSON, and decodes the response', async () =
   const inputs = [transfer!, otherAmount, stream!, unknownAccount].map(
     (draft) => ({ kind: 'send', atMs: 1_200, ...draft }) as const,
   )
-  const { result } = await run({ inputs })
+  const { result, trace, describe } = await run({ inputs })
   expect(result.inputs!.map(({ response }) => `${response.status} ${response.body}`)).toEqual([
     '200 {}',
     expect.stringMatching(/^409 .*"already_exists"/),
     expect.stringMatching(/^200 (\{"id":"order-\w+","cents":\d+\}\n){8}\(end of the stream\)$/),
     expect.stringMatching(/^200 \(end of the stream: .*"not_found"/),
   ])
+
+  // The error at the end of a stream counts like the same error of a single response.
+  const { response } = result.inputs!.at(-1)!
+  expect(response.rpcStatus).toBe('NOT_FOUND')
+  expect(describe('reply', '/ListCredits')).toContainEqual(expect.stringMatching(/^NOT_FOUND /))
+  const requests = new ServedRequestIndex(trace)
+  requests.extend(trace.count)
+  expect(requests.ended.find(({ row }) => row === response.event)?.outcome).toBe('declined')
+  const indexes = new IndexedTrace(trace)
+  indexes.indexRows(() => false)
+  const counts = indexes.activity.countOutcomes(trace.instance(response.event), 0, trace.count)
+  expect(counts).toEqual({ total: 4, errors: 0, rejections: 2 })
 })
 
 test('the bank books nothing after the deadline', async () => {

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { encodeFileDescriptor } from '../../app/model/protobuf/encode-descriptor.ts'
 import { parseProto } from '../../app/model/protobuf/parse-proto.ts'
 import type { ProtoFile } from '../../app/model/protobuf/proto-types.ts'
+import { formatLiveActivity } from '../../workers/cli/output/live-report.ts'
 import { serveLab } from '../live/serve-lab.ts'
 import { grpcurlFolder, runGrpcurl } from './grpcurl.ts'
 
@@ -24,6 +25,16 @@ test.skipIf(!grpcurlFolder)('grpcurl needs no .proto file', { timeout }, async (
   expect(await pay('e', 42)).toBe('ERROR: Code: NotFound Message: An account does not exist.')
   expect((await call('ListCredits', { account: 1 })).match(/"id": "\w"/g)).toHaveLength(4)
   expect(await call('ListCredits', { account: 42 })).toContain('Code: NotFound')
+
+  await lab.waitFor(/ListCredits \{\\"account\\":42\}[^{]*"rpcStatus"/)
+  const lines = lab.activity.map((entry) => formatLiveActivity(entry)?.replace(/.* s {2}/, ''))
+  expect(lines.slice(3)).toEqual([
+    'bank  POST /bank.Bank/Transfer {"from":4,"to":1,"cents":250,"id":…  → OK',
+    'bank  POST /bank.Bank/Transfer {"from":42,"to":1,"cents":250,"id"…  → NOT_FOUND',
+    'bank  POST /bank.Bank/ListCredits {"account":1}  → OK',
+    'bank  POST /bank.Bank/ListCredits {"account":42}  → NOT_FOUND',
+  ])
+  expect(lab.activity.at(-1)).toMatchObject({ status: '200', rpcStatus: 'NOT_FOUND' })
 
   // The same port still serves HTTP/1.1.
   const headers = { 'content-type': 'application/json' }

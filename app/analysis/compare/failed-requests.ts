@@ -1,13 +1,13 @@
 /** Groups the requests of a run that failed by their target and their status. */
 
 import { EventKind } from '../../model/trace/format.ts'
-import { readHttpResponse } from '../../model/trace/http-rows.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { readResponseStatus } from '../../model/trace/response-status.ts'
 
 export interface FailedRequestGroup {
   /** The route or the method, such as `POST /orders`. */
   readonly name: string
-  /** An HTTP status, or the code of a call's failure, such as `timeout`. */
+  /** An HTTP status, an RPC's status, or the code of a call's failure, such as `timeout`. */
   readonly status: number | string
   readonly count: number
   readonly firstRow: number
@@ -20,8 +20,9 @@ const minGrowthFactor = 1.5
 function readFailure(trace: TraceReader, row: number): FailedRequestGroup['status'] | undefined {
   const kind = trace.kind(row)
   if (kind === EventKind.reply || kind === EventKind.fail) {
-    const status = readHttpResponse(trace, row)?.status
-    if (status !== undefined) return status >= 400 ? status : undefined
+    const status = readResponseStatus(trace, row)
+    if (status !== null)
+      return status.code >= 400 ? Number(status.label) || status.label : undefined
     return kind === EventKind.fail && trace.lane(trace.peer(row)).kind === 'load'
       ? 'failed'
       : undefined

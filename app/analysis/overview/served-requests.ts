@@ -1,8 +1,8 @@
 /** Pairs each call and each delivery of a message with its outcome. */
 import { EventKind, terminatesInstance } from '../../model/trace/format.ts'
-import { readHttpResponse } from '../../model/trace/http-rows.ts'
 import { getRejectionCode, hasMessageFault } from '../../model/trace/message-endpoints.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { readResponseStatus } from '../../model/trace/response-status.ts'
 
 /**
  * A call has the outcome that its caller saw. It is `declined` by an HTTP status from 400 to 499,
@@ -32,7 +32,7 @@ export interface ServedRequest {
   /** The row at which the outcome became known, or 0 while it is pending. */
   endRow: number
   outcome: RequestOutcome
-  /** The HTTP status, or 0 if there is none. */
+  /** The HTTP status or its equivalent for an RPC, or 0 if there is none. */
   status: number
 }
 
@@ -132,7 +132,7 @@ export class ServedRequestIndex {
     const trace = this.#trace
     const call = trace.value(row)
     if (!this.#pending.has(call)) return
-    const status = readHttpResponse(trace, row)?.status ?? 0
+    const status = readResponseStatus(trace, row)?.code ?? 0
     this.#end(call, row, getCallOutcome(trace, row, status), status)
   }
 

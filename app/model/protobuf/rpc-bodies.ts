@@ -64,6 +64,60 @@ export function splitEnvelopes(bytes: string): { envelopes: Envelope[]; rest: st
 export const isTrailerEnvelope = ({ flags }: Envelope): boolean =>
   flags === envelopeFlags.grpcWebTrailers
 
+/** The statuses of gRPC in the order of their codes, with the HTTP status of the same meaning. */
+export const rpcStatuses: ReadonlyMap<string, number> = new Map([
+  ['OK', 200],
+  ['CANCELLED', 499],
+  ['UNKNOWN', 500],
+  ['INVALID_ARGUMENT', 400],
+  ['DEADLINE_EXCEEDED', 504],
+  ['NOT_FOUND', 404],
+  ['ALREADY_EXISTS', 409],
+  ['PERMISSION_DENIED', 403],
+  ['RESOURCE_EXHAUSTED', 429],
+  ['FAILED_PRECONDITION', 400],
+  ['ABORTED', 409],
+  ['OUT_OF_RANGE', 400],
+  ['UNIMPLEMENTED', 501],
+  ['INTERNAL', 500],
+  ['UNAVAILABLE', 503],
+  ['DATA_LOSS', 500],
+  ['UNAUTHENTICATED', 401],
+])
+
+/**
+ * Returns the name of a gRPC-Web response's status, or of the error that ends a Connect stream.
+ * gRPC-Web can put the status in a header if the response has no messages.
+ */
+export function readEndStatus(bytes: string, header: unknown): string | undefined {
+  const last = splitEnvelopes(bytes).envelopes.at(-1)
+  if (last?.flags === envelopeFlags.connectEnd) return readConnectError(last.bytes)
+  const trailers = last && isTrailerEnvelope(last) ? last.bytes : ''
+  const code = header ?? /^grpc-status: *(\d+)/im.exec(trailers)?.[1]
+  return code === undefined ? undefined : ([...rpcStatuses.keys()][Number(code)] ?? 'UNKNOWN')
+}
+
+/** Decodes the percent-encoded `grpc-message` in a result of `formatRpcBody`. */
+export const decodeStatusMessage = (text: string): string =>
+  text.replace(/(?<=grpc-message: ).*/, (message) => {
+    try {
+      return decodeURIComponent(message)
+    } catch {
+      return message
+    }
+  })
+
+function readConnectError(json: string): string | undefined {
+  try {
+    const { error } = JSON.parse(json)
+    if (!error) return undefined
+    const name = error.code === 'canceled' ? 'CANCELLED' : String(error.code).toUpperCase()
+    return rpcStatuses.has(name) ? name : 'UNKNOWN'
+  } catch {
+    return 'UNKNOWN'
+  }
+}
+
 function formatBinaryMessage(bytes: string, type: MessageType | undefined): string | null {
   const decoded = type && decodeMessage(type.file, type.message, bytes)
   return decoded ? JSON.stringify(decoded) : null

@@ -106,6 +106,8 @@ export interface LiveActivity {
   readonly event: number
   /** An HTTP status, a command tag, or an outcome. Absent until the response. */
   readonly status?: string
+  /** The status of an RPC whose HTTP status is 200, such as `NOT_FOUND`. */
+  readonly rpcStatus?: string
   /** The beginning of the response. */
   readonly body?: string
 }

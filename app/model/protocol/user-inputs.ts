@@ -10,6 +10,8 @@ export type InputProtocol = 'http' | 'call' | 'message' | 'sql' | 'redis'
 export interface InputResponse {
   /** An HTTP status, or an outcome. An `invalid` input was not sent, and `body` has the reason. */
   readonly status: number | 'ok' | 'failed' | 'refused' | 'timeout' | 'lost' | 'pending' | 'invalid'
+  /** The status of an RPC whose HTTP status is 200, such as `NOT_FOUND`. */
+  readonly rpcStatus?: string
   readonly body: string
   readonly headers?: Readonly<Record<string, string>>
   /** The event at which the input was sent, or 0. */

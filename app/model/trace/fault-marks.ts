@@ -1,8 +1,8 @@
 /** Finds the faults of a run and the requests that failed during them, which every figure shows. */
 import { EventKind } from './format.ts'
-import { readHttpResponse } from './http-rows.ts'
 import { OutageIndex } from './indexes/outages.ts'
 import type { TraceReader } from './reader.ts'
+import { readResponseStatus } from './response-status.ts'
 
 export interface FaultMark {
   readonly kind: 'crash' | 'pause' | 'slow' | 'partition' | 'skew' | 'drop' | 'duplicate' | 'delay'
@@ -96,7 +96,7 @@ function listFailedRequests(trace: TraceReader): FailedRequest[] {
     if (kind < EventKind.resume && trace.kind(call) !== EventKind.arrive) continue
     ended.add(call)
     const isError = kind === EventKind.fail || kind === EventKind.reject
-    if (isError || (readHttpResponse(trace, row)?.status ?? 0) >= 500)
+    if (isError || (readResponseStatus(trace, row)?.code ?? 0) >= 500)
       failures.push({ event: call, endEvent: row })
   }
   return failures

@@ -1,8 +1,8 @@
 /** Gives each event a level. It follows from what was recorded, and never from the text. */
 import { EventKind } from './format.ts'
-import { readHttpResponse } from './http-rows.ts'
 import { isCleanExit } from './process-exit.ts'
 import type { TraceReader } from './reader.ts'
+import { readResponseStatus } from './response-status.ts'
 
 /** The `value` of a `log` row. A trace that was recorded without levels has 0 in every such row. */
 export const LogLevel = { info: 0, debug: 1, warning: 2, error: 3 } as const
@@ -16,10 +16,10 @@ export function getLogLevel(trace: TraceReader, row: number): LogLevelName {
     case EventKind.log:
       return logLevelNames[trace.value(row)] ?? 'info'
     case EventKind.reply:
-      return (readHttpResponse(trace, row)?.status ?? 0) >= 500 ? 'error' : 'info'
+      return (readResponseStatus(trace, row)?.code ?? 0) >= 500 ? 'error' : 'info'
     case EventKind.fail:
     case EventKind.reject:
-      return (readHttpResponse(trace, row)?.status ?? 500) >= 500 ? 'error' : 'warning'
+      return (readResponseStatus(trace, row)?.code ?? 500) >= 500 ? 'error' : 'warning'
     case EventKind.crash:
       return isCleanExit(trace, row) ? 'info' : 'error'
     case EventKind.refuse:

@@ -14,6 +14,7 @@ import type { HandlerByRowIndex } from './indexes/handler-by-row.ts'
 import { isInstanceDownOutage, type OutageIndex } from './indexes/outages.ts'
 import { findRequestRow } from './message-endpoints.ts'
 import type { TraceReader } from './reader.ts'
+import { readRpcStatus } from './response-status.ts'
 import { findStatementRow } from './text/describe-event.ts'
 
 export type RequestSpanKind =
@@ -44,6 +45,8 @@ export interface RequestSpan {
   readonly failed: boolean
   /** The status of the HTTP response that ended the span. */
   readonly httpStatus?: number
+  /** The status of an RPC whose HTTP status is 200, such as `NOT_FOUND`. */
+  readonly rpcStatus?: string
 }
 
 interface SpanNode {
@@ -141,6 +144,7 @@ function appendSpans(
 function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan {
   const { kind, row, endRow, lane, failed } = node
   const response = readHttpResponse(trace, endRow)
+  const rpcStatus = response && readRpcStatus(response)
   return {
     kind,
     row,
@@ -153,6 +157,7 @@ function toSpan(trace: TraceReader, node: SpanNode, depth: number): RequestSpan 
     depth,
     failed,
     ...(response && { httpStatus: response.status }),
+    ...(rpcStatus && { rpcStatus }),
   }
 }
 

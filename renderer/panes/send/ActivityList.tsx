@@ -1,5 +1,7 @@
 import { useState } from 'react'
+import { decodeStatusMessage } from '../../../app/model/protobuf/rpc-bodies.ts'
 import type { LiveActivity } from '../../../app/model/protocol/live-types.ts'
+import { describeStatus } from '../../../app/model/trace/response-status.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { foldRepeatedReads } from '../../workspace/live/fold-activity.ts'
 import { maxListedActivity } from '../../workspace/live/live-store.ts'
@@ -7,6 +9,10 @@ import './send.css'
 
 export const formatClock = (ms: number): string =>
   `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, '0')}`
+
+const hasFailed = ({ kind, status = '', rpcStatus }: LiveActivity): boolean =>
+  ['failed', 'refused', 'timeout', 'lost', 'invalid'].includes(status) ||
+  (kind === 'http' && describeStatus(Number(status), rpcStatus).code >= 400)
 
 interface ActivityListProps {
   readonly entries: readonly LiveActivity[]
@@ -24,7 +30,8 @@ export function ActivityList({ entries, stepLabel, onStep }: ActivityListProps) 
   return (
     <ul className="activity-list" aria-label={t('live.activity')}>
       {listed.length === 0 && <li className="dim">{t('live.noActivity')}</li>}
-      {listed.map(({ id, atMs, kind, to, title, status = '…', body, event, count }) => {
+      {listed.map((entry) => {
+        const { id, atMs, kind, to, title, status = '…', rpcStatus, body, event, count } = entry
         const time = <span className="dim num">{formatClock(atMs)}</span>
         if (kind === 'notice' || title === '')
           return (
@@ -45,11 +52,11 @@ export function ActivityList({ entries, stepLabel, onStep }: ActivityListProps) 
               <span className="dim">{to}</span>
               <span className="mono cut grow">{title}</span>
               {count > 1 && <span className="dim num">{t('result.times', { count })}</span>}
-              <b>{status}</b>
+              <b className={hasFailed(entry) ? 'failed' : undefined}>{rpcStatus ?? status}</b>
             </button>
             {isOpen && (
               <div className="send-row">
-                <pre className="grow">{body}</pre>
+                <pre className="grow">{rpcStatus ? decodeStatusMessage(body ?? '') : body}</pre>
                 {event > 0 && (
                   <button type="button" className="send-link" onClick={() => onStep(event)}>
                     {stepLabel}

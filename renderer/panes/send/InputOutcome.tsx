@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { InputResponse } from '../../../app/model/protocol/user-inputs.ts'
-import { formatHttpStatus } from '../../../app/model/trace/http-message-payloads.ts'
+import { describeStatus } from '../../../app/model/trace/response-status.ts'
 import { formatDuration } from '../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
@@ -20,11 +20,13 @@ import { stopCurrentRun } from '../../workspace/run-settings/start-and-stop-run.
 import { openInTrace, useStepping } from '../../workspace/stepping/stepping-store.ts'
 import { listInputEffects } from './list-effects.ts'
 
-export const formatStatus = ({ status }: InputResponse): string =>
-  typeof status === 'number' ? String(status) : t('send.status', { status })
+export const formatStatus = ({ status, rpcStatus }: InputResponse): string =>
+  typeof status === 'number' ? (rpcStatus ?? String(status)) : t('send.status', { status })
 
 const formatFullStatus = (response: InputResponse): string =>
-  typeof response.status === 'number' ? formatHttpStatus(response.status) : formatStatus(response)
+  typeof response.status === 'number'
+    ? describeStatus(response.status, response.rpcStatus).text
+    : formatStatus(response)
 
 /** Shows the response to an input, and what the input caused. */
 export function InputOutcome({ id }: { id: string }) {

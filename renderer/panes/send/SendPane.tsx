@@ -119,7 +119,7 @@ function InputItem({
   if (input.count) notes.push(t('send.times', { count: input.count }))
   if (result && change) {
     const cause = change.isAfterEdit ? 'edit' : 'run'
-    const isSameStatus = change.before.status === result.response.status
+    const isSameStatus = formatStatus(change.before) === formatStatus(result.response)
     notes.push(
       isSameStatus
         ? t('send.bodyChanged')

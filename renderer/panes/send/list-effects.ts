@@ -2,8 +2,8 @@
 import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { appendTo } from '../../../app/model/trace/collections.ts'
 import { EventKind, type TableRowChange } from '../../../app/model/trace/format.ts'
-import { readHttpResponse } from '../../../app/model/trace/http-rows.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
+import { readResponseStatus } from '../../../app/model/trace/response-status.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { indexOutcomes, listRouteEvents } from '../trace/route-events.ts'
 
@@ -86,8 +86,8 @@ function describeEvent(
       const end = outcomes.get(row) ?? 0
       const command = describeCacheCommand(trace, row, end)
       if (command !== null) return command
-      const status = readHttpResponse(trace, end)?.status ?? 0
-      const outcome = status > 0 ? 'status' : end === 0 ? 'pending' : trace.kindName(end)
+      const status = readResponseStatus(trace, end)?.label ?? ''
+      const outcome = status ? 'status' : end === 0 ? 'pending' : trace.kindName(end)
       return t('send.effect.call', { name, to: trace.lane(trace.peer(row)).name, outcome, status })
     }
     case EventKind.accept:

@@ -275,7 +275,7 @@ function SpanLine(props: {
         <span className="cut">{name}</span>
         {span.httpStatus !== undefined && (
           <span className={span.failed ? 'span-status failed' : 'span-status'}>
-            {span.httpStatus}
+            {span.rpcStatus ?? span.httpStatus}
           </span>
         )}
         <span className="hidden-text">

@@ -1,8 +1,8 @@
 /** Lists the requests that a run's clients sent, with their durations and outcomes. */
 import { EventKind } from '../../../app/model/trace/format.ts'
-import { readHttpResponse } from '../../../app/model/trace/http-rows.ts'
 import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
 import { findRequestRow, getRejectionCode } from '../../../app/model/trace/message-endpoints.ts'
+import { readResponseStatus } from '../../../app/model/trace/response-status.ts'
 import { isClientRequest } from '../../workspace/current-run/clients.ts'
 
 export interface ClientRequest {
@@ -12,7 +12,7 @@ export interface ClientRequest {
   /** Null if the request has no outcome within the visible rows. */
   durationUs: number | null
   isFailed: boolean
-  /** The HTTP status, or the code of a failed call such as `timeout`, or ''. */
+  /** The status of the response, or the code of a failed call such as `timeout`, or ''. */
   status: string
 }
 
@@ -45,8 +45,10 @@ export function listClientRequests(
     if (request === undefined || request.durationUs !== null) continue
     const code = kind === EventKind.reject ? getRejectionCode(trace, row) : ''
     request.durationUs = trace.time(row) - request.startUs
-    request.isFailed = kind === EventKind.fail || kind === EventKind.reject
-    request.status = String(readHttpResponse(trace, row)?.status ?? (code === 'failed' ? '' : code))
+    const status = readResponseStatus(trace, row)
+    request.isFailed =
+      kind === EventKind.fail || kind === EventKind.reject || (status?.code ?? 0) >= 500
+    request.status = status?.label ?? (code === 'failed' ? '' : code)
   }
   return [...requests.values()]
 }

@@ -13,6 +13,7 @@ import {
   getRejectionCode,
 } from '../../../app/model/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
+import { readRpcStatus } from '../../../app/model/trace/response-status.ts'
 import { describeEventDetail } from '../../../app/model/trace/text/describe-event.ts'
 import { formatDuration, formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -28,7 +29,7 @@ export const isFailure = (trace: TraceReader, row: number): boolean =>
 
 export function summarizeResponse(trace: TraceReader, row: number): string {
   const http = readHttpResponse(trace, row)
-  if (http !== null) return t('trace.httpStatus', { status: http.status })
+  if (http !== null) return readRpcStatus(http) ?? t('trace.httpStatus', { status: http.status })
   const reply = findMessageSendRow(trace, row) || row
   if (!trace.hasPayload(reply)) return ''
   const [text, value] = [describeEventDetail(trace, reply), trace.payload(reply)]

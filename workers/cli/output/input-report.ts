@@ -17,9 +17,9 @@ export const escapeControlCharacters = (text: string): string =>
     character === '\n' ? ' ' : `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
   )
 
-function formatResponse({ status, body }: InputResponse): string {
+function formatResponse({ status, rpcStatus, body }: InputResponse): string {
   const text = body.length > maxBodyCharacters ? `${body.slice(0, maxBodyCharacters)}…` : body
-  return `${typeof status === 'number' ? formatHttpStatus(status) : status}  ${text}`.trimEnd()
+  return `${rpcStatus ?? (typeof status === 'number' ? formatHttpStatus(status) : status)}  ${text}`.trimEnd()
 }
 
 function formatMovedFault({ kind, target, fromMs, toMs }: MovedFault): string {

@@ -42,7 +42,9 @@ export function formatLiveAccess(terminal: Terminal, access: LiveAccess): string
 }
 
 /** Returns null for an input that has no response yet. */
-export function formatLiveActivity({ atMs, kind, to, title, status }: LiveActivity): string | null {
+export function formatLiveActivity(entry: LiveActivity): string | null {
+  const { atMs, kind, to, title } = entry
+  const status = entry.rpcStatus ?? entry.status
   const sentences: Partial<Record<typeof kind, string>> = {
     crash: `You crashed ${to}.`,
     restart: `You restarted ${to}.`,

@@ -5,9 +5,9 @@
 
 import { countLeading } from '../collections.ts'
 import { EventKind } from '../format.ts'
-import { readHttpResponse } from '../http-rows.ts'
-import { findRequestRow, getRejectionCode } from '../message-endpoints.ts'
+import { findMessageSendRow, findRequestRow, getRejectionCode } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
+import { readResponseStatus } from '../response-status.ts'
 import { Uint32List } from '../uint32-list.ts'
 import type { HandlerByRowIndex } from './handler-by-row.ts'
 
@@ -183,7 +183,7 @@ export class ActivityIndex {
         this.#indexResponse(row, kind === EventKind.fail)
         break
       case EventKind.resume:
-        if (trace.lane(lane).kind === 'load') this.#finish(lane, row, this.#classifyReply(row))
+        if (trace.lane(lane).kind === 'load') this.#indexResponseToLoad(row)
         break
       case EventKind.reject:
         this.#indexFailedCall(row)
@@ -232,6 +232,13 @@ export class ActivityIndex {
     if (this.#handlers.respondsImmediately(row)) this.#finish(trace.peer(row), row, problems)
   }
 
+  /** A streamed response to a direct call also has a `resume` row, but it counts only once. */
+  #indexResponseToLoad(row: number): void {
+    const reply = findMessageSendRow(this.#trace, row)
+    if (reply > 0 && this.#handlers.respondsImmediately(reply)) return
+    this.#finish(this.#trace.instance(row), row, this.#classifyReply(row))
+  }
+
   /** A call that gets no response counts as an error of the instance that was called. */
   #indexFailedCall(row: number): void {
     const trace = this.#trace
@@ -245,7 +252,8 @@ export class ActivityIndex {
   }
 
   #classifyReply(row: number): Uint32List[] | null {
-    return (readHttpResponse(this.#trace, row)?.status ?? 0) >= 400 ? this.#rejections : null
+    const code = readResponseStatus(this.#trace, row)?.code ?? 0
+    return code >= 500 ? this.#errors : code >= 400 ? this.#rejections : null
   }
 
   /** `problems` holds the lists that also receive the row, or is null for a success. */

@@ -1,5 +1,5 @@
 /** Describes the HTTP requests and responses of a trace as text. */
-import type { RpcSide } from '../../protobuf/rpc-bodies.ts'
+import { isRpcContentType, type RpcSide } from '../../protobuf/rpc-bodies.ts'
 import { EventKind } from '../format.ts'
 import {
   formatHttpStatus,
@@ -12,13 +12,16 @@ import {
 import { readHttpChunk, readHttpRequest, readHttpResponse } from '../http-rows.ts'
 import { findMessageSendRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
-import { decodeRpcBody, readContentType } from '../rpc-rows.ts'
+import { readRpcStatus } from '../response-status.ts'
+import { decodeRpcBody, readBodyBytes, readContentType } from '../rpc-rows.ts'
 import { pluralize } from './format-value.ts'
 
 function formatBody(trace: TraceReader, row: number, message: HttpMessage, side: RpcSide): string {
   const decoded = decodeRpcBody(trace, row, readContentType(message), message, side)
   if (decoded !== null) return decoded
   const { body = '', bodyBase64 } = message
+  if (body !== '' && isRpcContentType(readContentType(message)))
+    return `(${pluralize(readBodyBytes(message).length, 'byte')})`
   if (bodyBase64 === undefined) return body
   return `(${Math.floor((bodyBase64.replace(/=+$/, '').length * 3) / 4)} bytes)`
 }
@@ -54,7 +57,7 @@ export function describeHttpMessage(
   }
   const response = readHttpResponse(trace, row)
   if (response === null) return null
-  const status = formatHttpStatus(response.status)
+  const status = readRpcStatus(response) ?? formatHttpStatus(response.status)
   const repeatsStatus =
     response.body === status || response.body === getReasonPhrase(response.status)
   const body = repeatsStatus ? '' : formatBody(trace, row, response, 'output')

@@ -10,6 +10,7 @@ import {
 } from '../../../model/protocol/user-inputs.ts'
 import type { Load, UserInput } from '../../../model/sdk/orrery.d.ts'
 import type { HttpResponseMessage } from '../../../model/trace/http-message-payloads.ts'
+import { readRpcStatus } from '../../../model/trace/response-status.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { ResponseListener } from '../../engine/rpc/call-types.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
@@ -132,9 +133,11 @@ export class InputSender {
           name,
           [value].flat().join(', '),
         ])
+        const rpcStatus = http && readRpcStatus(http)
         this.#pendingCount--
         sent.response = {
           status,
+          ...(rpcStatus && { rpcStatus }),
           body,
           event,
           ...(event > 0 && { latencyMs: (sim.now - startUs) / 1000 }),

@@ -70,6 +70,19 @@ function formatResponseBody(to: string, method: string, response: HttpResponseMe
   return formatRpcBody(contentType, readBodyBytes(response), type) ?? body ?? bodyBase64 ?? ''
 }
 
+/** Returns the body of an input as text, or '' if it is binary and cannot be decoded. */
+export function formatRequestBody(input: UserInput): string {
+  const { to, method = '', headers = {}, body = '' } = input
+  const contentType =
+    Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? ''
+  const isText = !/proto|grpc/.test(contentType) && !/[^\P{Cc}\s]/u.test(body)
+  if (isText) return body
+  if (!isRpcContentType(contentType)) return ''
+  const program = getServiceOfInstance(to)
+  const type = findProgramType(getModuleLines(), program, getRouteOfCall(method), 'input')
+  return formatRpcBody(contentType, readBodyBytes(input), type) ?? ''
+}
+
 /** A form cannot hold the envelopes of a streaming RPC, so each line of JSON receives one. */
 function encodeRequestBody(
   { body, bodyBase64 }: UserInput,

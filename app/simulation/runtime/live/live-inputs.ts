@@ -1,4 +1,6 @@
 /** Applies the inputs of a live run, as they arrive or from its recording. */
+
+import { hasEnvelopes } from '../../../model/protobuf/rpc-bodies.ts'
 import type {
   LiveActivity,
   LiveOutput,
@@ -20,12 +22,14 @@ import type {
   UserInput,
 } from '../../../model/sdk/orrery.d.ts'
 import type { HttpResponseMessage } from '../../../model/trace/http-message-payloads.ts'
+import { readContentType } from '../../../model/trace/rpc-rows.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { toByteString } from '../../engine/sockets/utf8.ts'
 import { InvalidInputError } from '../inputs/input-context.ts'
 import type { InputSender } from '../inputs/input-sender.ts'
+import { formatRequestBody } from '../inputs/send-call.ts'
 import { openAmqpConnection } from './amqp-connection.ts'
 import { AnswerLog, type AnswerPlace, extendHash } from './answer-log.ts'
 import {
@@ -248,11 +252,17 @@ export class LiveInputs {
     const entry = this.#listInput(input)
     this.#recordAnswer(index, 0, this.#locate(title))
     const onResponse = (
-      { status, body, event }: InputResponse,
+      { status, rpcStatus, body, event }: InputResponse,
       http?: HttpResponseMessage,
     ): void => {
       this.#streams.delete(index)
-      this.#update({ ...entry, event, status: String(status), body })
+      this.#update({
+        ...entry,
+        event,
+        status: String(status),
+        ...(rpcStatus && { rpcStatus }),
+        body,
+      })
       this.#recordAnswer(index, extendHash(0, `${status} ${body}`), this.#locate(title))
       this.#respond(index, http ?? { status, body })
     }
@@ -263,7 +273,9 @@ export class LiveInputs {
     this.#sender.send({ input, event: 0 }, onResponse, {
       onHead: (head, hangUp) => {
         this.#streams.set(index, hangUp)
-        this.#update({ ...entry, status: String(head.status) })
+        // The status of an RPC follows its last message.
+        if (!hasEnvelopes(readContentType(head)))
+          this.#update({ ...entry, status: String(head.status) })
         sendPart({ head })
       },
       onChunk: (bytes) => sendPart({ bytes: toByteString(bytes) }),
@@ -338,7 +350,9 @@ export class LiveInputs {
   }
 
   #listInput(input: UserInput): LiveActivity {
-    const title = formatInputTitle({ method: `${formatInputTitle(input)} ${input.body ?? ''}` })
+    const title = formatInputTitle({
+      method: `${formatInputTitle(input)} ${formatRequestBody(input)}`,
+    })
     return this.#list(getInputProtocol(input), input.to, title)
   }
 

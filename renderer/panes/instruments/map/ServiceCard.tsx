@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
 import { initialServiceVersion } from '../../../../app/model/trace/fault-target-names.ts'
-import { readHttpResponse } from '../../../../app/model/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../../app/model/trace/indexes/state-history.ts'
+import { readResponseStatus } from '../../../../app/model/trace/response-status.ts'
 import { formatValue } from '../../../../app/model/trace/text/format-value.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { showLabFile, showServiceFile } from '../../../base/store/displayed-code.ts'
@@ -195,12 +195,12 @@ function LastHttpResponse({ lanes }: { lanes: readonly number[] }) {
   const row = useRun(({ indexes: { traffic }, cursorRow }) =>
     Math.max(...lanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
   )
-  const status = readHttpResponse(trace, row)?.status
-  if (status === undefined) return null
+  const status = readResponseStatus(trace, row)
+  if (status === null) return null
   return (
-    <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
+    <span className={status.code >= 500 ? 'map-fact failed' : 'map-fact'}>
       <span className="cut">{trace.name(row)}</span>
-      <b className="num">{status}</b>
+      <b className="num">{status.label}</b>
     </span>
   )
 }

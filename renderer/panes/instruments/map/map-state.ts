@@ -4,12 +4,13 @@
 
 import { databaseTargetPrefix } from '../../../../app/model/trace/fault-target-names.ts'
 import { EventKind } from '../../../../app/model/trace/format.ts'
-import { readHttpRequest, readHttpResponse } from '../../../../app/model/trace/http-rows.ts'
+import { readHttpRequest } from '../../../../app/model/trace/http-rows.ts'
 import type { ExecutingLocation } from '../../../../app/model/trace/indexes/executing-lines.ts'
 import type { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../../app/model/trace/indexes/outages.ts'
 import type { InstanceStateValue } from '../../../../app/model/trace/indexes/state-history.ts'
 import type { TraceReader } from '../../../../app/model/trace/reader.ts'
+import { readResponseStatus } from '../../../../app/model/trace/response-status.ts'
 import { getMapEndpointForLane, type LanesByMapNode } from './build-topology.ts'
 import type { MapEndpoint } from './layout/message-path.ts'
 
@@ -164,7 +165,7 @@ export function getInFlightMessages(
 export function listMessageLabels(trace: TraceReader, row: number): string[] {
   const request = readHttpRequest(trace, row)
   if (request !== null) return [trace.name(row), request.method]
-  return [String(readHttpResponse(trace, row)?.status ?? getMessageLabelId(trace.payload(row)))]
+  return [String(readResponseStatus(trace, row)?.label ?? getMessageLabelId(trace.payload(row)))]
 }
 
 const maxIdLength = 9

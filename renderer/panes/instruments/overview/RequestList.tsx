@@ -9,7 +9,7 @@ import {
   type ServedRequest,
 } from '../../../../app/analysis/overview/served-requests.ts'
 import { isInRange, type TimeRangeUs } from '../../../../app/analysis/overview/time-bins.ts'
-import { formatHttpStatus } from '../../../../app/model/trace/http-message-payloads.ts'
+import { readResponseStatus } from '../../../../app/model/trace/response-status.ts'
 import { formatDuration, formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
@@ -159,7 +159,7 @@ function RequestSection(props: {
 function RequestRow(props: { overview: RunOverview; request: ServedRequest; maxUs: number }) {
   const { overview, request } = props
   const { trace } = overview
-  const { row, endRow, from, to, outcome, status } = request
+  const { row, endRow, from, to, outcome } = request
   const isLive = useRun(isRunLive)
   const isFailed = isFailedRequest(request)
   const elapsedUs = getElapsedUs(overview, request)
@@ -167,7 +167,7 @@ function RequestRow(props: { overview: RunOverview; request: ServedRequest; maxU
     from: trace.lane(from).name,
     to: trace.lane(to).name || t('runOverview.noInstance'),
   })
-  const result = status > 0 ? formatHttpStatus(status) : t('runOverview.outcome', { outcome })
+  const result = readResponseStatus(trace, endRow)?.text ?? t('runOverview.outcome', { outcome })
   const icon = isFailed ? 'cross' : outcome === 'succeeded' ? 'check' : 'minus'
   return (
     <li>

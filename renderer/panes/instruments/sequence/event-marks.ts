@@ -5,7 +5,7 @@
 
 import { EventKind } from '../../../../app/model/trace/format.ts'
 import { formatHttpStatus } from '../../../../app/model/trace/http-message-payloads.ts'
-import { readHttpChunk, readHttpResponse } from '../../../../app/model/trace/http-rows.ts'
+import { readHttpChunk } from '../../../../app/model/trace/http-rows.ts'
 import {
   type SequenceStep,
   SequenceStepShape,
@@ -13,6 +13,7 @@ import {
 import { findRequestRow, getRejectionCode } from '../../../../app/model/trace/message-endpoints.ts'
 import { isCleanExit } from '../../../../app/model/trace/process-exit.ts'
 import type { TraceReader } from '../../../../app/model/trace/reader.ts'
+import { readResponseStatus } from '../../../../app/model/trace/response-status.ts'
 import { t, type UiMessages } from '../../../base/i18n/translate.ts'
 
 /** `dead` is a filled circle with a cross, and `cross` is an outlined one. */
@@ -98,7 +99,9 @@ export function describeMessageArrow(
   step: SequenceStep,
 ): { label: string; failed: boolean } {
   const row = step.departure === 0 ? step.row : step.departure
-  const status = (readHttpResponse(trace, row) ?? readHttpChunk(trace, row))?.status
+  const response = readResponseStatus(trace, row)
+  if (response !== null) return { label: response.text, failed: response.code >= 500 }
+  const status = readHttpChunk(trace, row)?.status
   if (status !== undefined) return { label: formatHttpStatus(status), failed: status >= 500 }
   switch (trace.kind(row)) {
     case EventKind.reply:

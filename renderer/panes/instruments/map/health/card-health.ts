@@ -1,7 +1,7 @@
 /** Measures the recent utilization, queue length, and error rate of each card on the map. */
-import { readHttpResponse } from '../../../../../app/model/trace/http-rows.ts'
 import type { IndexedTrace } from '../../../../../app/model/trace/indexes/indexed-trace.ts'
 import type { Outage } from '../../../../../app/model/trace/indexes/outages.ts'
+import { readResponseStatus } from '../../../../../app/model/trace/response-status.ts'
 import type { HealthCondition, InstanceFault } from './conditions.ts'
 import type { PartitionEffects } from './partitions.ts'
 import { type RecentWindow, recentWindowUs } from './recent-window.ts'
@@ -75,13 +75,14 @@ export function findOutcomeConditions(
     conditions.push(share > 0 ? { kind: 'errors', share } : { kind: 'lateErrors', count: errors })
   }
   if (rejections > 0) {
-    const statuses = new Set<number>()
+    const statuses = new Set<string>()
     for (const lane of lanes) {
       let row = activity.findLastRejection(lane, window.row)
       for (; row > window.startRow; row = activity.findLastRejection(lane, row - 1))
-        statuses.add(readHttpResponse(trace, row)?.status ?? 400)
+        statuses.add(readResponseStatus(trace, row)?.label ?? '4xx')
     }
-    const status = statuses.size === 1 ? [...statuses][0]! : '4xx'
+    const label = statuses.size === 1 ? [...statuses][0]! : '4xx'
+    const status = Number(label) || label
     conditions.push({ kind: 'rejections', share: rejections / total, status })
   }
   return rejections > errors ? conditions.reverse() : conditions

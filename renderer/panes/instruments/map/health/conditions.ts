@@ -18,7 +18,7 @@ export type HealthCondition =
   | { readonly kind: 'saturated' | 'deadLetters' | 'lateErrors'; readonly count: number }
   | { readonly kind: 'backlog'; readonly isGrowing: boolean }
   | { readonly kind: 'errors'; readonly share: number }
-  | { readonly kind: 'rejections'; readonly share: number; readonly status: number | '4xx' }
+  | { readonly kind: 'rejections'; readonly share: number; readonly status: number | string }
 
 /** The levels, from the most to the least prominent. */
 const healthLevels = ['down', 'degraded', 'rejecting', 'minor'] as const
