@@ -3,7 +3,6 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
-import { AppPageObject } from './panes.ts'
 
 test('opens each search result at its location from any page', async ({ orrery }) => {
   orrery.preferExplore()
@@ -104,8 +103,8 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
 })
 
 test('the name of a language finds the exercises that have starters', async ({ orrery }) => {
-  const page = await orrery.open('#transactional-outbox')
-  await new AppPageObject(page).waitForLab()
+  const page = await orrery.open('#/labs')
+  await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Retry')
   await page.keyboard.press('ControlOrMeta+k')
   const dialog = page.getByRole('dialog', { name: 'Find' })
   for (const name of ['Go', 'Java', 'Python']) {
