@@ -35,3 +35,13 @@ test('a response omits the headers that every server adds', () => {
   const row = writer.row('reply', { lane: 'account', name: 'POST /top-ups', value, payload })
   expect(formatResponse(writer.reader(), row)).toBe('200 · etag: a · balance: 190')
 })
+
+test('a failed gRPC call shows its own status', () => {
+  const writer = new TestTraceWriter()
+  const name = 'POST /bank.Bank/Transfer'
+  const headers = { 'content-type': 'application/grpc-web+proto', 'grpc-status': '5' }
+  const value = writer.row('send', { lane: 'shop', peer: 'bank', name })
+  const payload = { protocol: httpProtocol, status: 200, headers }
+  const row = writer.row('reply', { lane: 'bank', name, value, payload })
+  expect(formatResponse(writer.reader(), row)).toMatch(/^NOT_FOUND/)
+})

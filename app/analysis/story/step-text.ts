@@ -4,6 +4,7 @@ import { EventKind, type TableDefinition, type TableRowChange } from '../../mode
 import type { HttpMessage } from '../../model/trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../model/trace/http-rows.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { readResponseStatus } from '../../model/trace/response-status.ts'
 import { decodeRpcBody, readContentType } from '../../model/trace/rpc-rows.ts'
 import { readDisplayPayload } from '../../model/trace/text/display-payload.ts'
 import { formatValue } from '../../model/trace/text/format-value.ts'
@@ -55,12 +56,11 @@ export function formatResponse(trace: TraceReader, row: number): string {
   const http = readHttpResponse(trace, row)
   // The acknowledgment of a frame says nothing about what the receiver did with it.
   if (trace.kind(row) === EventKind.reply && readFrame(trace, trace.value(row))) return ''
+  const status = readResponseStatus(trace, row)?.label ?? ''
   if (trace.kind(row) === EventKind.reply)
-    return http
-      ? formatHttp(trace, row, String(http.status), http)
-      : formatData(trace.payload(row)) || 'ok'
+    return http ? formatHttp(trace, row, status, http) : formatData(trace.payload(row)) || 'ok'
   return http && http.status !== 500
-    ? formatHttp(trace, row, String(http.status), http)
+    ? formatHttp(trace, row, status, http)
     : formatReason(trace, row)
 }
 
