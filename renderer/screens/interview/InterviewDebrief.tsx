@@ -99,17 +99,17 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
               </ul>
               {phase === 'design' && reached.design > 0 && (
                 <>
-                  {record.firstStage ? (
-                    <Drawings {...{ material, record }} />
-                  ) : (
-                    <FinalBoard {...{ material, record }} />
-                  )}
                   <header>
                     <h3>{t('interview.remainingRisks')}</h3>
                   </header>
                   <ul aria-label={t('interview.remainingRisks')}>
                     <RiskFindings {...summary} {...{ material, record }} />
                   </ul>
+                  {record.firstStage ? (
+                    <Drawings {...{ material, record }} />
+                  ) : (
+                    <FinalBoard {...{ material, record }} />
+                  )}
                 </>
               )}
             </section>
