@@ -70,6 +70,8 @@ export function installLessonFollowModeListeners(): void {
     const isInSimulationView =
       target instanceof Element && target.closest('[data-pane=run]') !== null
     if (!isInSimulationView || (target as Element).closest('[role=separator], [data-text]')) return
+    // A click while the lab is loading must not cancel its first run.
+    if (labStore.get().contents === null) return
     isRestoredViewUntouched = false
     exitLessonFollowMode()
   }
