@@ -161,7 +161,7 @@ describe('a drawing of the ticket sale', () => {
     })
     const { slots, refusals } = listPartPlaces(design, 'replica')
     expect(slots.map(({ route }) => route)).toEqual(['findTicket', 'listTickets'])
-    expect(refusals).toContain('issueTicket changes data, and a read replica is read-only.')
+    expect(refusals).toContain('“Issue ticket” changes data, and a read replica is read-only.')
   })
 
   test('keeps the operations out of a service with shards', () => {
