@@ -48,8 +48,12 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
   for (const [name, text] of Object.entries(stored)) {
     const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
     if (lab === undefined || name.endsWith('/variant.txt')) continue
-    const { edits, variantEdits = {}, exerciseCode = [] } = await client.openLab({ lab })
-    const answers = exerciseCode.map((answer) => answer.edits)
+    const opened = await client.openLab({ lab })
+    const { edits, variantEdits = {}, exerciseCode = [] } = opened
+    // Only `workspaces` has the drafts of experiments.
+    const answers = name.includes('/experiment--')
+      ? Object.values(opened.workspaces)
+      : exerciseCode.map((answer) => answer.edits)
     const workspaces = [edits, ...Object.values(variantEdits), ...answers]
     expect(workspaces.flatMap(Object.values), name).toContain(text)
   }
@@ -89,7 +93,7 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await visit(`${lab}?layout=read`)
       await panes.chooseInLabMenu('My note')
       await expect(page.locator('.own-note')).toContainText(text.match(/\p{L}{4,}/gu)!.at(-1)!)
-    } else if (folder === 'answers' && !exercise!.startsWith('variant--')) {
+    } else if (folder === 'answers' && !/^(variant|experiment)--/.test(exercise!)) {
       await visit(`${lab}?exercise=${exercise}`)
       await expect(page.locator('[data-exercise]')).toContainText('Solved')
     } else if (folder === 'labs' && name.endsWith('/lab.ts')) {
