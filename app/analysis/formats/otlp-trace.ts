@@ -8,6 +8,7 @@ import { EventKind } from '../../model/trace/format.ts'
 import { getRouteOfCall, type HttpRequestMessage } from '../../model/trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../model/trace/http-rows.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { readResponseStatus } from '../../model/trace/response-status.ts'
 import { readDisplayPayload } from '../../model/trace/text/display-payload.ts'
 import { formatSpanId } from '../../model/trace/traceparent.ts'
 import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './export-spans.ts'
@@ -95,8 +96,8 @@ function findErrorType(
   trace: TraceReader,
   { role, endRow, failure }: ExportSpan,
 ): string | undefined {
-  const status = readHttpResponse(trace, endRow)?.status ?? 0
-  if (status >= (role === 'client' ? 400 : 500)) return String(status)
+  const status = readResponseStatus(trace, endRow)
+  if (status !== null && status.code >= (role === 'client' ? 400 : 500)) return status.label
   if (failure === '') return undefined
   const { code, name } = (readDisplayPayload(trace, endRow) ?? {}) as Record<string, unknown>
   return String(code ?? name ?? '_OTHER')

@@ -153,8 +153,17 @@ test('reports neither a planned stop as a crash nor an assignment as a warning',
   expect(logRecords).toMatchObject([{ severityText: 'INFO' }, { severityText: 'INFO' }])
 })
 
-test('reports a 4xx response as an error of the client only', () => {
-  const response = JSON.stringify({ protocol: 'HTTP/1.1', status: 401, headers: {} })
+const grpcStatus = (code: string) => ({
+  'content-type': 'application/grpc-web+proto',
+  'grpc-status': code,
+})
+
+test.each([
+  ['401', 401, {}, undefined],
+  ['NOT_FOUND', 200, grpcStatus('5'), undefined],
+  ['UNAVAILABLE', 200, grpcStatus('14'), 2],
+])('reports who has an error if the status is %s', (type, status, headers, serverCode) => {
+  const response = JSON.stringify({ protocol: 'HTTP/1.1', status, headers })
   const refused = parseTestTrace(`
     load shop
     1000  shop   send     →order "GET /a" #1
@@ -164,6 +173,6 @@ test('reports a 4xx response as an error of the client only', () => {
   `)
   const { resourceSpans } = exportAndParse('otlp', refused)
   const [client, server] = [0, 1].map((index) => resourceSpans[index].scopeSpans[0].spans[0])
-  expect([client.status.code, server.status.code]).toEqual([2, undefined])
-  expect(client.attributes).toContainEqual({ key: 'error.type', value: { stringValue: '401' } })
+  expect([client.status.code, server.status.code]).toEqual([2, serverCode])
+  expect(client.attributes).toContainEqual({ key: 'error.type', value: { stringValue: type } })
 })
