@@ -30,7 +30,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   retry: 'This retry starts {value} after the failure.',
   overlap: 'It overlaps the request from {value}.',
   redelivery: 'This is delivery {value}.',
-  matched: 'Linked only by the value {value}.',
+  matched: 'The program’s steps are linked to this request only by the value {value}.',
   discarded: 'The message is lost, because the socket has no listener.',
   undelivered: 'No consumer receives it.',
   uncommitted: 'It is never committed.',

@@ -161,6 +161,19 @@ function omitAbsences(row: StoryRow): StoryRow {
   return { ...row, notes: row.notes.filter(({ kind }) => !absences.includes(kind)) }
 }
 
+/** Only the first of a request's steps that were matched by one value says so. */
+function omitRepeatedMatches(rows: readonly StoryRow[]): StoryRow[] {
+  const told = new Set<string>()
+  return rows.map((row) => {
+    const match = row.notes.find(({ kind }) => kind === 'matched')
+    if (match === undefined) return row
+    const key = `${row.activity} ${match.value}`
+    if (told.has(key)) return { ...row, notes: row.notes.filter((note) => note !== match) }
+    told.add(key)
+    return row
+  })
+}
+
 export function tellStory(run: StoryRun, witness: StoryWitness): Story {
   const count = Math.min(run.trace.count, run.lastEvent ?? Infinity)
   const trace = Object.assign(new TraceReader(), run.trace, { count })
@@ -175,7 +188,8 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
   const isBrief = run.client === undefined && message !== ''
   const steps = chooseSteps(focus, isBrief)
   const all = listRows(focus, witness, steps)
-  const rows = isBrief ? foldConfirmations(focus, omitLateResponses(all, anchor)) : all
+  const shown = isBrief ? foldConfirmations(focus, omitLateResponses(all, anchor)) : all
+  const rows = omitRepeatedMatches(shown)
   const machines = listMachines(focus, rows)
   const activities = [...new Set([0, ...rows.map(({ activity }) => activity)])]
   const ofSubject = focus.isNamed ? steps.filter((step) => keys[0]?.steps.has(step)) : []
