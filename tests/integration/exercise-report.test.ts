@@ -36,7 +36,7 @@ test.each([
 test('reports the fault and the line of a failure, but no measurement of a passing run', async () => {
   const { failure, targets, verdict } = await report(chargeLater, checklist)
   expect(failure).toMatchObject({
-    requirement: 'Large orders are charged. This holds after a crash.',
+    requirement: '“Large orders are charged” holds after a crash.',
     observed: 'A confirmed order was not charged.',
     injected: { faults: [{ fault: { kind: 'crash', target: 'shop' }, count: 1 }] },
     location: { file: 'shop.ts' },

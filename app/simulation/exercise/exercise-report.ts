@@ -177,13 +177,17 @@ function reportTargets(
 }
 
 const refersBack = ({ text }: TaskRequirement): boolean =>
-  /^(This (also )?(holds|remains|applies)|These rules|The same applies)\b/.test(text)
+  /^This (also )?(holds|remains|applies)\b/.test(text)
 
-/** A requirement such as "This holds after a crash" makes sense only with the one before it. */
+/**
+ * A requirement such as "This holds after a crash" makes sense only with the one before it. That
+ * one can be met, so it becomes the subject of the sentence instead of a second statement.
+ */
 function quoteRequirement(all: readonly TaskRequirement[], item: TaskRequirement): string {
   const earlier = refersBack(item) ? all.slice(0, all.indexOf(item)) : []
   const antecedent = earlier.findLast((other) => !refersBack(other))
-  return antecedent ? `${antecedent.text} ${item.text}` : item.text
+  if (antecedent === undefined) return item.text
+  return `“${antecedent.text.replace(/\.$/, '')}”${item.text.slice('This'.length)}`
 }
 
 function reportFailure(
