@@ -50,6 +50,10 @@ test('groups, filters, searches, and opens lines', async ({ orrery }) => {
   await test.step('similar lines form a group, and markup stays text', async () => {
     await expect(lines).toHaveText([/ready/, /100,000×Info/, /10×Error/], { timeout: 90_000 })
     await expect(lines.first()).toContainText(markup)
+    const lefts = await log
+      .locator('.log-level')
+      .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().left))
+    expect(new Set(lefts).size).toBe(1)
   })
 
   await test.step('a search finds a line inside a group', async () => {

@@ -1,6 +1,7 @@
 /** The log of the displayed run, which serves the Log tab and every Output pane. */
 import type { CSSProperties, ReactNode } from 'react'
 import { createPortal } from 'react-dom'
+import { formatCount } from '../../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../../base/controls/lazy-component.tsx'
@@ -48,13 +49,19 @@ export function RunLog({ heading, toolsContainer, ...options }: RunLogProps) {
   const { ref, widthPx, heightPx } = useElementSize<HTMLElement>()
   const isCompact = widthPx < minFullSize.widthPx || heightPx < minFullSize.heightPx
   const nameLength = Math.max(7, ...log.search.trace.lanes.map(({ name }) => name.length))
+  // No group has more lines than the whole list.
+  const countLength = formatCount(groups.rows.length).length
+  const columnWidths = {
+    '--log-count': `${Math.max(56, 22 + 7.5 * countLength)}px`,
+    '--log-service': `${Math.min(140, 20 + 7 * nameLength)}px`,
+  }
   const lineCount = t('log.lineCount', { count: groups.rows.length })
   return (
     <section
       ref={ref}
       className="log col"
       aria-label={t(options.place === 'log' ? 'views.log' : 'result.tabs.output')}
-      style={{ '--log-service': `${Math.min(140, 20 + 7 * nameLength)}px` } as CSSProperties}
+      style={columnWidths as CSSProperties}
       aria-busy={log.isSearching}
       data-place={options.place}
       data-compact={isCompact}
