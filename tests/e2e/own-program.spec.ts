@@ -41,12 +41,15 @@ test('Solve writes a starter, and follows the checks of the program', async ({ o
     await expect(result).toContainText('in real time')
     await ended
     await expect(result).toContainText(/is stored, but 0 events were published/)
-    await expect(result.locator('.story')).toContainText('Linked only by the value')
+    await expect(result.locator('.story')).toContainText('only by the value')
     await expect(page.locator('.solve-checklist [data-state=failed]')).not.toHaveCount(0)
     expect(await findAxeViolations(page, { within: '.solve' })).toEqual([])
     await result.getByRole('button', { name: 'Step through it' }).click()
     await expect(page.locator('.replay-line')).toContainText('identical')
     await expect(page.getByRole('button', { name: 'Whole run', pressed: true })).toBeVisible()
+    // The program has no lines, and those of another service would seem to be its own.
+    await expect(page.getByRole('button', { name: 'Next event' }).first()).toBeVisible()
+    await expect(page.locator('.trace-request')).toContainText('POST /orders')
     await expect(page.locator('.answer-bar')).toContainText('your program, which replaced order')
     await expect(page.getByRole('toolbar', { name: 'Run' })).not.toContainText('Variant')
     await page.getByRole('tab', { name: /^Code/ }).click()

@@ -2,6 +2,8 @@
 
 import { countLeading } from '../../model/trace/collections.ts'
 import { EventKind, terminatesInstance } from '../../model/trace/format.ts'
+import { getMessageEndpoints } from '../../model/trace/message-endpoints.ts'
+import type { TraceReader } from '../../model/trace/reader.ts'
 import type { Route } from './route.ts'
 import type { SteppedRun } from './stepped-run.ts'
 
@@ -47,6 +49,15 @@ export function findEventOnRoute(run: SteppedRun, route: Route, event: number): 
   if (caller === step || !route.has(caller)) return snapToRoute(run, route, step)
   const finish = run.steps.finish(caller)
   return route.leaveSharedModules(step) === finish ? finish : caller
+}
+
+/** Whether an event belongs to an outside program or to its clients, which have no lines. */
+export function isEventOfProgram(trace: TraceReader, event: number): boolean {
+  if (event === 0) return false
+  const { isProgram, kind } = trace.lane(trace.instance(event))
+  if (kind !== 'load') return isProgram === true
+  const { from, to } = getMessageEndpoints(trace, event)
+  return [from, to].some((lane) => trace.lane(lane).isProgram)
 }
 
 const isFailure = (kind: number): boolean =>

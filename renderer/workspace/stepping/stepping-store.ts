@@ -6,6 +6,7 @@ import {
   findOriginOfEvent,
   findOriginOfRow,
   findStepAtRow,
+  isEventOfProgram,
 } from '../../../app/analysis/stepping/choose-step.ts'
 import { findOpeningStep } from '../../../app/analysis/stepping/main-step.ts'
 import type { Route } from '../../../app/analysis/stepping/route.ts'
@@ -112,6 +113,10 @@ function syncWithRun(): void {
 runStore.subscribe(syncWithRun)
 
 function showEvent(run: SteppedRun, event: number, isExact: boolean, origin?: number): void {
+  if (origin === undefined && isEventOfProgram(run.steps.trace, event)) {
+    steppingStore.set({ route: null, step: -1, event })
+    return
+  }
   const { route: followed } = steppingStore.get()
   let route = followed
   if (origin !== undefined || route === null || findEventOnRoute(run, route, event) < 0) {
