@@ -198,6 +198,8 @@ test('a rehearsal of the plan starts empty, and asks before it explains', async 
     const risks = page.getByRole('list', { name: 'Remaining risks' })
     await expect(risks).toContainText('loses its disk')
     await expect(risks).not.toContainText('no standby')
+    // Below the reference design, the risks would seem to describe it.
+    await expect(region('Design')).toContainText(/Remaining risks.*Reference design of stage 2/)
     await expectAccessible()
     await page.evaluate(() => location.assign('#/path'))
     await click('Scale the reads')

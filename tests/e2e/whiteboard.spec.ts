@@ -177,6 +177,15 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await expect(button(/^Service api/)).toBeVisible()
   })
 
+  await test.step('a part that is dropped on a line goes to the nearest step', async () => {
+    await button('Shorten').click()
+    await button('Transaction').click()
+    const line = page.locator('g[data-arrow="service/api>database/main"]')
+    const { x, y, height } = (await line.boundingBox())!
+    await page.mouse.click(x + 20, y + height / 2)
+    await expect(button('Transaction on clearLinks')).toBeVisible()
+  })
+
   await test.step('a board can be imported', async () => {
     await button('Export and other actions').click()
     await new AppPageObject(page).chooseFile(

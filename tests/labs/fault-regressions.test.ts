@@ -53,3 +53,17 @@ test.each(cases)('%s tolerates %s', { timeout: 120_000 }, async (id, _, scenario
   expect(invariants.length).toBeGreaterThan(0)
   expect(invariants.filter(isCheckViolated)).toEqual([])
 })
+
+test('idempotency calls the first response the original if a later request overtakes', {
+  timeout: 120_000,
+}, async () => {
+  const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'idempotency')
+  const faults: Fault[] = [{ kind: 'delay', from: 'partner', to: 'account', nth: 1, byMs: 50 }]
+  const spec = { lab, variant: 'naive', scenario: 'concurrent-duplicates', seed: 1, knobs: {} }
+  const { result } = await supervisor.run({ ...spec, faults }).done
+  const { witness } = result.checks.find(({ name }) => name.includes('original response'))!
+  const [, duplicate, original] = /balance (\d+); expected the original (\d+)/.exec(
+    witness!.because,
+  )!
+  expect(Number(duplicate)).toBe(2 * Number(original))
+})
