@@ -48,8 +48,13 @@ test('Solve writes a starter, and follows the checks of the program', async ({ o
     await expect(page.locator('.replay-line')).toContainText('identical')
     await expect(page.getByRole('button', { name: 'Whole run', pressed: true })).toBeVisible()
     // The program has no lines, and those of another service would seem to be its own.
-    await expect(page.getByRole('button', { name: 'Next event' }).first()).toBeVisible()
-    await expect(page.locator('.trace-request')).toContainText('POST /orders')
+    const followed = page.locator('.trace-request')
+    await expect(page.locator('.step-bar')).toContainText('Next event')
+    await expect(followed).toContainText('POST /orders')
+    for (let count = 0; count < 80; count++) {
+      await page.getByRole('button', { name: 'Next event' }).last().press('Enter')
+      expect(await followed.innerText()).not.toContain('Startup')
+    }
     await expect(page.locator('.answer-bar')).toContainText('your program, which replaced order')
     await expect(page.getByRole('toolbar', { name: 'Run' })).not.toContainText('Variant')
     await page.getByRole('tab', { name: /^Code/ }).click()

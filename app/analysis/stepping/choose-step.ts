@@ -2,8 +2,6 @@
 
 import { countLeading } from '../../model/trace/collections.ts'
 import { EventKind, terminatesInstance } from '../../model/trace/format.ts'
-import { getMessageEndpoints } from '../../model/trace/message-endpoints.ts'
-import type { TraceReader } from '../../model/trace/reader.ts'
 import type { Route } from './route.ts'
 import type { SteppedRun } from './stepped-run.ts'
 
@@ -51,13 +49,13 @@ export function findEventOnRoute(run: SteppedRun, route: Route, event: number): 
   return route.leaveSharedModules(step) === finish ? finish : caller
 }
 
-/** Whether an event belongs to an outside program or to its clients, which have no lines. */
-export function isEventOfProgram(trace: TraceReader, event: number): boolean {
-  if (event === 0) return false
-  const { isProgram, kind } = trace.lane(trace.instance(event))
-  if (kind !== 'load') return isProgram === true
-  const { from, to } = getMessageEndpoints(trace, event)
-  return [from, to].some((lane) => trace.lane(lane).isProgram)
+/**
+ * An outside program has no lines, so many events of its run have none. Any other line would seem
+ * to be the program's. The end of the run can still select a request.
+ */
+export function lacksLineInProgramRun(run: SteppedRun, event: number): boolean {
+  const { lanes, count } = run.steps.trace
+  return lanes.some(({ isProgram }) => isProgram) && event < count && run.findStepOfEvent(event) < 0
 }
 
 const isFailure = (kind: number): boolean =>

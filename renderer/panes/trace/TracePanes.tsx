@@ -104,7 +104,7 @@ export function TracePanes({
       <EmptyState>
         {t(
           status === 'ready'
-            ? 'trace.noCode'
+            ? 'trace.noLine'
             : status === 'idle'
               ? 'trace.running'
               : 'trace.recording',

@@ -6,7 +6,7 @@ import {
   findOriginOfEvent,
   findOriginOfRow,
   findStepAtRow,
-  isEventOfProgram,
+  lacksLineInProgramRun,
 } from '../../../app/analysis/stepping/choose-step.ts'
 import { findOpeningStep } from '../../../app/analysis/stepping/main-step.ts'
 import type { Route } from '../../../app/analysis/stepping/route.ts'
@@ -113,7 +113,7 @@ function syncWithRun(): void {
 runStore.subscribe(syncWithRun)
 
 function showEvent(run: SteppedRun, event: number, isExact: boolean, origin?: number): void {
-  if (origin === undefined && isEventOfProgram(run.steps.trace, event)) {
+  if (origin === undefined && lacksLineInProgramRun(run, event)) {
     steppingStore.set({ route: null, step: -1, event })
     return
   }
