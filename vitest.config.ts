@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { parsePatch } from './app/simulation/exercise/parse-patch.ts'
+import { parsePatch } from './app/simulation/judging/exercise/parse-patch.ts'
 import { listQuickFiles, listUnitTestFiles, needsIsolation } from './scripts/test/test-plan.mjs'
 
 const isQuick = process.env.ORRERY_SUITE === 'quick'

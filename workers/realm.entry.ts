@@ -1,5 +1,5 @@
-export * from '../app/simulation/runtime/realm-api.ts'
 export { createProcessRuntime, createServersRun } from '../app/simulation/servers/realm-api.ts'
+export * from '../app/simulation/session/realm-api.ts'
 export {
   createInstanceRuntime,
   createMultithreadedRun,

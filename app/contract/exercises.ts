@@ -12,7 +12,7 @@ import {
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
 import type { SweepProgress } from '../model/protocol/sweep-types.ts'
-import type { DiffHunk } from '../simulation/exercise/solution-diff.ts'
+import type { DiffHunk } from '../simulation/judging/exercise/solution-diff.ts'
 import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }

@@ -11,7 +11,7 @@ import {
   exerciseIdSchema,
   labIdSchema,
 } from '../model/protocol/input-schemas.ts'
-import type { ProgramReport } from '../simulation/exercise/program-report.ts'
+import type { ProgramReport } from '../simulation/judging/exercise/program-report.ts'
 
 export interface OpenedStarter {
   readonly contract: StarterContract

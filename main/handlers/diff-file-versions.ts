@@ -1,6 +1,6 @@
 /** Computes the diffs that the user reviews before code is approved or restored. */
 import type { FileAwaitingApproval } from '../../app/contract/consent.ts'
-import { diffTexts } from '../../app/simulation/exercise/solution-diff.ts'
+import { diffTexts } from '../../app/simulation/judging/exercise/solution-diff.ts'
 
 /** Aligning two files can take time in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000

@@ -1,7 +1,7 @@
 /** Verifies that the messages of amqplib take part in the trace and in faults as the SDK's do. */
 import { expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { findRowsOfKind as findRows } from '../../app/simulation/runtime/checks/message-views.ts'
+import { findRowsOfKind as findRows } from '../../app/simulation/judging/checks/message-views.ts'
 import { formatMeter } from '../support/metered-lab.ts'
 import {
   consumer,

@@ -15,7 +15,7 @@ import {
   getReferenceBoard,
   getStartingBoard,
 } from '../../app/design/whiteboard/kit-library.ts'
-import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
+import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { type BoardCase, type BoardChanges, changeBoard } from './board-changes.ts'

@@ -1,5 +1,5 @@
 /** The typed builders that lab files use. In tests, imports of `orrery` resolve to this module. */
-import { labDefinitionBuilders } from '../../app/simulation/runtime/sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../../app/simulation/definition/lab-builders.ts'
 
 export const { constant, poisson, burst, ramp, closedLoop } = labDefinitionBuilders as Sdk
 export const { crash, restart, start, stop, pause, slow, partition } = labDefinitionBuilders as Sdk

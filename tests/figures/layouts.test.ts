@@ -1,7 +1,7 @@
 /** Draws every layout from stored data, without running a lab. */
 import { expect, test } from 'vitest'
 import type { StepsData } from '../../app/model/sdk/orrery.d.ts'
-import { viewKinds } from '../../app/simulation/runtime/views/view-kinds.ts'
+import { viewKinds } from '../../app/simulation/judging/views/view-kinds.ts'
 import { thinRequests } from '../../renderer/panes/figure/parts/charts.tsx'
 import { drawSample, listTexts, readSample, sampleNames } from './view-samples.ts'
 

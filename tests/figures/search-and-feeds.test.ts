@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ViewDataByKind } from '../../app/model/sdk/orrery.d.ts'
-import { viewKinds } from '../../app/simulation/runtime/views/view-kinds.ts'
+import { viewKinds } from '../../app/simulation/judging/views/view-kinds.ts'
 import { drawSample, listTexts, readSample } from './view-samples.ts'
 
 const kinds = ['feeds', 'postings', 'nearby'] as const

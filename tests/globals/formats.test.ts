@@ -6,8 +6,8 @@ import { expect, test } from 'vitest'
 import {
   formatDate,
   resolveDateOptions,
-} from '../../app/simulation/runtime/globals/intl/date-format.ts'
-import { inspectValue } from '../../app/simulation/runtime/sdk/inspect/inspect-value.ts'
+} from '../../app/simulation/platform/globals/intl/date-format.ts'
+import { inspectValue } from '../../app/simulation/platform/sdk/inspect/inspect-value.ts'
 import { currentNode } from '../support/current-node.ts'
 
 class Order {}

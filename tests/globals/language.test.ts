@@ -1,7 +1,7 @@
 /** Verifies that lab code has the same built-ins on every Node.js version. */
 import vm from 'node:vm'
 import { beforeAll, expect, test } from 'vitest'
-import { diffBuiltinsWithAllowlist } from '../../app/simulation/runtime/globals/language-allowlist.ts'
+import { diffBuiltinsWithAllowlist } from '../../app/simulation/platform/globals/language-allowlist.ts'
 import {
   partiallySupportedGlobals,
   unavailableGlobalAdvice,
@@ -20,7 +20,7 @@ test(`lists every built-in of Node.js ${process.versions.node} as allowed or rem
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
   const { unknown } = diffBuiltinsWithAllowlist(vm.runInContext('globalThis', bare))
   const advice =
-    'Add each name to app/simulation/runtime/globals/language-allowlist.ts: as required (with a polyfill in polyfills.ts), ' +
+    'Add each name to app/simulation/platform/globals/language-allowlist.ts: as required (with a polyfill in polyfills.ts), ' +
     'as optional (`?`), or to the denylist.'
   expect(unknown, advice).toEqual([])
 })

@@ -1,12 +1,12 @@
 /** The shortcuts that make HTTP fast must not be observable. */
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
-import { Headers as SimulatedHeaders } from '../../app/simulation/runtime/globals/headers.ts'
+import { Headers as SimulatedHeaders } from '../../app/simulation/platform/globals/headers.ts'
 import {
   type HostFunctions,
   urlPartNames,
-} from '../../app/simulation/runtime/globals/host-functions.ts'
-import { createUrlClass } from '../../app/simulation/runtime/globals/url.ts'
+} from '../../app/simulation/platform/globals/host-functions.ts'
+import { createUrlClass } from '../../app/simulation/platform/globals/url.ts'
 import { nodeHostFunctions } from '../../workers/simulation/host-functions.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runHttpLab } from './run-http-lab.ts'

@@ -5,7 +5,7 @@ import { eventSelectors } from '../../app/content/lesson/event-selectors.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { TrafficIndex } from '../../app/model/trace/indexes/traffic-routes.ts'
 import { describeEvent } from '../../app/model/trace/text/describe-event.ts'
-import { listCallViews } from '../../app/simulation/runtime/checks/call-views.ts'
+import { listCallViews } from '../../app/simulation/judging/checks/call-views.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runHttpLab } from './run-http-lab.ts'
 

@@ -9,7 +9,7 @@ import { EventKind } from '../../app/model/trace/format.ts'
 import { enableDeliveryOrderLog } from '../../app/simulation/engine/faults/reordering.ts'
 import { SeededRandom } from '../../app/simulation/engine/random.ts'
 import type { Simulation } from '../../app/simulation/engine/simulation.ts'
-import { DeliveryOrderPlanSource } from '../../app/simulation/sweep/delivery-orders.ts'
+import { DeliveryOrderPlanSource } from '../../app/simulation/judging/sweep/delivery-orders.ts'
 import {
   advanceToEnd,
   createTestSimulation,

@@ -1,7 +1,7 @@
 /** Tests the checklist of an exercise and the report that is derived from a real verdict. */
 import { afterAll, expect, test } from 'vitest'
-import { createExerciseReport } from '../../app/simulation/exercise/exercise-report.ts'
-import { getExerciseTask } from '../../app/simulation/exercise/exercise-task.ts'
+import { createExerciseReport } from '../../app/simulation/judging/exercise/exercise-report.ts'
+import { getExerciseTask } from '../../app/simulation/judging/exercise/exercise-task.ts'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
 

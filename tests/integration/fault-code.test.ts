@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { faultSchema } from '../../app/model/protocol/input-schemas.ts'
 import type { FaultKind } from '../../app/model/sdk/fault-kinds.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { labDefinitionBuilders } from '../../app/simulation/runtime/sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../../app/simulation/definition/lab-builders.ts'
 import {
   formatFaultAsCode,
   formatFaultListAsCode,

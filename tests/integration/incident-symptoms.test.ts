@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { findSymptomRow } from '../../app/analysis/story/find-symptom-row.ts'
-import { resolveStartingCode } from '../../app/simulation/exercise/exercise-files.ts'
+import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { installedPostgresBinaries, requiresPostgresServer } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
-import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
+import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { writeStartingCode } from '../../workers/cli/write-starting-code.ts'
 import { closeLabSessions, withLabSession } from '../labs/verification/lab-session.ts'
 import { runOrreryCli } from '../support/build.ts'

@@ -6,14 +6,14 @@ import { expect, test } from 'vitest'
 import type { Fault, LinkSpec } from '../../app/model/sdk/orrery.d.ts'
 import { enableDeliveryOrderLog } from '../../app/simulation/engine/faults/reordering.ts'
 import type { Simulation } from '../../app/simulation/engine/simulation.ts'
-import { DeliveryOrderPlanSource } from '../../app/simulation/sweep/delivery-orders.ts'
+import { DeliveryOrderPlanSource } from '../../app/simulation/judging/sweep/delivery-orders.ts'
 import {
   countCombinations,
   generateCombinationsAcrossGroups,
   listMessageFaults,
-} from '../../app/simulation/sweep/message-faults.ts'
-import { shrinkSchedule } from '../../app/simulation/sweep/shrink-failing-schedule.ts'
-import { listSimplerFaults } from '../../app/simulation/sweep/simplify-fault.ts'
+} from '../../app/simulation/judging/sweep/message-faults.ts'
+import { shrinkSchedule } from '../../app/simulation/judging/sweep/shrink-failing-schedule.ts'
+import { listSimplerFaults } from '../../app/simulation/judging/sweep/simplify-fault.ts'
 import {
   advanceToEnd,
   createTestSimulation,

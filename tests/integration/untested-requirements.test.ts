@@ -1,7 +1,7 @@
 /** An answer is judged on every requirement on which the reference solution is judged. */
 import { afterAll, expect, test } from 'vitest'
-import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
-import { createExerciseReport } from '../../app/simulation/exercise/exercise-report.ts'
+import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
+import { createExerciseReport } from '../../app/simulation/judging/exercise/exercise-report.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'

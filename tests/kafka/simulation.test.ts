@@ -1,7 +1,7 @@
 /** Verifies that the records of kafkajs take part in the trace and in faults as the SDK's do. */
 import { expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { findRowsOfKind as findRows } from '../../app/simulation/runtime/checks/message-views.ts'
+import { findRowsOfKind as findRows } from '../../app/simulation/judging/checks/message-views.ts'
 import { listRows, useAmqpLabs } from '../amqp/amqp-lab.ts'
 import { formatMeter } from '../support/metered-lab.ts'
 import { createConsumer, createProducer, prelude } from './kafka-services.ts'

@@ -1,8 +1,8 @@
 /** Replaces the atomic claim of some reference solutions with a check that precedes the insert. */
 import { afterAll, expect, test } from 'vitest'
 import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
-import { buildAnswerCode } from '../../app/simulation/exercise/exercise-files.ts'
-import { resolveExerciseEdits } from '../../app/simulation/exercise/exercise-folder.ts'
+import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
+import { resolveExerciseEdits } from '../../app/simulation/judging/exercise/exercise-folder.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'

@@ -5,7 +5,7 @@ import {
   getReferenceDesign,
 } from '../../app/design/challenge/challenge-library.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
-import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
+import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { collectLibraryTypes, typedPackages } from '../../scripts/build/library-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { createWarningFinder } from '../editor/warning-finder.ts'

@@ -12,7 +12,7 @@ import {
 import { isProtoFile } from '../../app/model/protobuf/generate-module.ts'
 import { addGeneratedModules } from '../../app/model/protobuf/generated-modules.ts'
 import type { Edit } from '../../app/model/sdk/orrery.d.ts'
-import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
+import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { closeLabSessions, type LabSession, withLabSession } from './verification/lab-session.ts'

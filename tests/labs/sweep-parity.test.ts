@@ -1,7 +1,7 @@
 /** For a lab with a database, a sweep produces the same traces and verdicts as single runs. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { listLabDatabases } from '../../app/simulation/runtime/realm-api.ts'
+import { listLabDatabases } from '../../app/simulation/session/realm-api.ts'
 import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'

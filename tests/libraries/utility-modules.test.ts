@@ -8,11 +8,11 @@ import url from 'node:url'
 import util from 'node:util'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isIP } from '../../app/simulation/runtime/modules/utilities/is-ip.ts'
-import { createPathModule } from '../../app/simulation/runtime/modules/utilities/path.ts'
-import { createQueryStringModule } from '../../app/simulation/runtime/modules/utilities/querystring.ts'
-import { createUrlModule } from '../../app/simulation/runtime/modules/utilities/url.ts'
-import { formatMessage } from '../../app/simulation/runtime/sdk/inspect/format-message.ts'
+import { isIP } from '../../app/simulation/platform/modules/utilities/is-ip.ts'
+import { createPathModule } from '../../app/simulation/platform/modules/utilities/path.ts'
+import { createQueryStringModule } from '../../app/simulation/platform/modules/utilities/querystring.ts'
+import { createUrlModule } from '../../app/simulation/platform/modules/utilities/url.ts'
+import { formatMessage } from '../../app/simulation/platform/sdk/inspect/format-message.ts'
 
 type Task = (...args: never[]) => unknown
 

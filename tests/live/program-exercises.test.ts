@@ -1,7 +1,7 @@
 /** `exercise --service` passes correct programs, fails wrong ones, and otherwise says why not. */
 import path from 'node:path'
 import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest'
-import type { ProgramReport } from '../../app/simulation/exercise/program-report.ts'
+import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'

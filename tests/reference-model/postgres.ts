@@ -2,7 +2,7 @@ import type { SimulationDatabaseApi } from '../../app/simulation/engine/database
 import type { SimulationContext } from '../../app/simulation/engine/simulation-context.ts'
 import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-database.ts'
 import { SimulatedDatabases } from '../../app/simulation/postgres/simulated-databases.ts'
-import { prepareDatabase } from '../../app/simulation/runtime/realm-api.ts'
+import { prepareDatabase } from '../../app/simulation/session/realm-api.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixtures.ts'
 import { referenceDatabaseCosts, referenceMigration } from './database.ts'

@@ -23,6 +23,23 @@ interface Layer {
 const layers: readonly Layer[] = [
   // The core is independent of Electron, React, threads, PostgreSQL, the clock, and the platform.
   { files: 'app/', from: ['app/'], packages: [] },
+  // The engine knows nothing of the APIs that services use, and neither can see the judging.
+  ...Object.entries({
+    engine: ['math/'],
+    postgres: ['math/', 'engine/'],
+    platform: ['math/', 'engine/', 'postgres/'],
+    // Checks and views are lab code, so their errors are located and their loops are counted.
+    judging: ['engine/', 'platform/locate-error.ts', 'platform/loop-budget.ts'],
+    definition: ['math/', 'engine/', 'postgres/', 'platform/', 'judging/'],
+  }).map(([folder, others]) => ({
+    files: `app/simulation/${folder}/`,
+    from: [
+      'app/model/',
+      'app/analysis/',
+      ...[`${folder}/`, ...others].map((other) => `app/simulation/${other}`),
+    ],
+    packages: [],
+  })),
   { files: 'app/contract/', from: ['app/'], packages: ['nanoevents', 'zod'] },
   { files: 'app/model/protocol/', from: ['app/'], packages: ['zod'] },
   { files: 'app/design/diagnosis/', from: ['app/'], packages: ['zod'] },
@@ -41,8 +58,8 @@ const layers: readonly Layer[] = [
   { files: 'app/content/search/', from: ['app/'], packages: ['minisearch', 'stemmer'] },
   // Only these files can use `diff`, because other files in their folder run inside the realm.
   { files: 'app/model/lab/replaced-names.ts', from: ['app/'], packages: ['diff'] },
-  { files: 'app/simulation/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
-  { files: 'app/simulation/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
+  { files: 'app/simulation/judging/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
+  { files: 'app/simulation/judging/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/content/notebook/', from: ['app/'], packages: ['entities', 'marked'] },
   { files: 'app/content/lesson/', from: ['app/'], packages: ['diff', 'marked'] },
   {
@@ -132,12 +149,12 @@ const layers: readonly Layer[] = [
       'app/progress/study/',
       'app/content/search/',
       'app/content/starters/starter-types.ts',
-      'app/simulation/exercise/exercise-report.ts',
-      'app/simulation/exercise/program-report.ts',
-      'app/simulation/exercise/exercise-task.ts',
-      'app/simulation/exercise/format-patch.ts',
-      'app/simulation/exercise/solution-diff.ts',
-      'app/simulation/exercise/metric-targets.ts',
+      'app/simulation/judging/exercise/exercise-report.ts',
+      'app/simulation/judging/exercise/program-report.ts',
+      'app/simulation/judging/exercise/exercise-task.ts',
+      'app/simulation/judging/exercise/format-patch.ts',
+      'app/simulation/judging/exercise/solution-diff.ts',
+      'app/simulation/judging/exercise/metric-targets.ts',
       'app/model/lab/check-ids.ts',
       'app/model/lab/exercise-systems.ts',
       'app/model/lab/knob-names.ts',
@@ -302,7 +319,10 @@ test('every file imports only what its layer allows', () => {
 
 test('the rules reject forbidden imports', () => {
   const check = (file: string, imported: string) => findViolation(file, imported) ?? 'allowed'
-  expect(check('app/simulation/engine/x.ts', '../sdk/manifest.ts')).toBe('allowed')
+  expect(check('app/simulation/engine/x.ts', '../../model/sdk/manifest.ts')).toBe('allowed')
+  expect(check('app/simulation/engine/x.ts', '../platform/sdk/fetch.ts')).not.toBe('allowed')
+  expect(check('app/simulation/platform/x.ts', '../judging/run-outcome.ts')).not.toBe('allowed')
+  expect(check('app/simulation/judging/x.ts', '../platform/sdk/fetch.ts')).not.toBe('allowed')
   expect(check('app/contract/x.ts', 'nanoevents')).toBe('allowed')
   expect(check('app/contract/x.ts', 'node:fs')).toBe(
     'app/contract/x.ts imports node:fs, but app/contract/ may import only nanoevents, zod.',

@@ -17,7 +17,7 @@ import { createTestFolder } from '../support/temporary-files.ts'
 
 const units = shuffleUnits(listSelectableUnits(false), 1)
 const findAffected = createAffectedUnitFinder(units)
-const redisClient = 'app/simulation/runtime/modules/redis/transaction.ts'
+const redisClient = 'app/simulation/platform/modules/redis/transaction.ts'
 const boardHistory = 'renderer/screens/whiteboard/model/board-history.ts'
 const engine = 'app/simulation/engine/simulation.ts'
 

@@ -11,7 +11,7 @@ import {
   type StarterLanguage,
   starterLanguages,
 } from '../../app/content/starters/starter-types.ts'
-import type { ProgramReport } from '../../app/simulation/exercise/program-report.ts'
+import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
 import { listStarters } from '../../workers/starters.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runOrreryCli } from '../support/build.ts'

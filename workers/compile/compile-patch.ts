@@ -1,5 +1,5 @@
 import type { CompileResult } from '../../app/model/protocol/compiled-module.ts'
-import { PatchError, parsePatch } from '../../app/simulation/exercise/parse-patch.ts'
+import { PatchError, parsePatch } from '../../app/simulation/judging/exercise/parse-patch.ts'
 
 /**
  * Compiles a patch to a lab file whose default export is the list of its edits. The edits are

@@ -7,7 +7,7 @@ import {
 } from '../../app/model/protocol/compiled-module.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import { exponentiate } from '../../app/simulation/math/power.ts'
-import { createSdkCoroutineVariants } from '../../app/simulation/runtime/sdk/coroutine-variants.ts'
+import { createSdkCoroutineVariants } from '../../app/simulation/platform/sdk/coroutine-variants.ts'
 import { compileService } from '../compile.ts'
 
 /** A recorded call to the line-tracking variant of an SDK function. */

@@ -9,7 +9,7 @@ import {
   type ResponsePart,
   type UntimedInput,
 } from '../../app/model/protocol/live-types.ts'
-import type { ConnectionData } from '../../app/simulation/runtime/live/outside-connection.ts'
+import type { ConnectionData } from '../../app/simulation/session/live/outside-connection.ts'
 import { CredentialLog } from './credential-log.ts'
 import { InputBudget, type Refusal, totalRefusal } from './input-budget.ts'
 

@@ -1,8 +1,8 @@
 /** Serves the databases of a live run. The password and the keys for cancellation stay here. */
 import { randomInt } from 'node:crypto'
 import { createServer, type Server, type Socket } from 'node:net'
-import type { SqlMessage, SqlResponse } from '../../app/simulation/runtime/live/sql-connection.ts'
-import { escapeLiteral } from '../../app/simulation/runtime/modules/pg/escape.ts'
+import { escapeLiteral } from '../../app/simulation/platform/modules/pg/escape.ts'
+import type { SqlMessage, SqlResponse } from '../../app/simulation/session/live/sql-connection.ts'
 import type { GateConnection, InputGate } from './input-gate.ts'
 import {
   encodeAsynchronousMessage,

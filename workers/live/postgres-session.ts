@@ -6,14 +6,15 @@
  * For example, `Parse, Bind, Execute, Bind, Execute, Sync` reaches the run as `begin`, two
  * statements with their parameters, and `commit`, because a pipeline is one transaction.
  */
+
+import { planQuery } from '../../app/simulation/platform/modules/pg/plan-query.ts'
 import {
   createPgError,
   type DatabaseErrorFields,
   type DriverField,
   type DriverResult,
 } from '../../app/simulation/postgres/wire/response-parser.ts'
-import type { SqlResponse } from '../../app/simulation/runtime/live/sql-connection.ts'
-import { planQuery } from '../../app/simulation/runtime/modules/pg/plan-query.ts'
+import type { SqlResponse } from '../../app/simulation/session/live/sql-connection.ts'
 import type { WriteData } from './input-gate.ts'
 import {
   encodeCompletion,

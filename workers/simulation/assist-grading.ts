@@ -6,7 +6,7 @@
 import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { LabSpec } from '../../app/model/sdk/orrery.d.ts'
-import { planOtherScenarios } from '../../app/simulation/exercise/plan-grading-runs.ts'
+import { planOtherScenarios } from '../../app/simulation/judging/exercise/plan-grading-runs.ts'
 import { isRunProblem } from './compile-lab.ts'
 import {
   GradingInterrupted,

@@ -1,6 +1,6 @@
 /** Recognizes bugs among the errors that a `catch` block or a web framework handles. */
 import type { FailureContext } from '../../app/model/protocol/exercise-types.ts'
-import { findErrorSourceLocation } from '../../app/simulation/runtime/locate-error.ts'
+import { findErrorSourceLocation } from '../../app/simulation/platform/locate-error.ts'
 
 /** `fetch` and `JSON.parse` also throw built-in errors, which correct code expects and catches. */
 const bugPattern =

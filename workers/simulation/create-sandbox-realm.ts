@@ -9,9 +9,9 @@ import type {
   CompiledModule,
   ModuleFunctionFactory,
 } from '../../app/model/protocol/compiled-module.ts'
-import { moduleWrapperFunctionName } from '../../app/simulation/runtime/globals/stack-traces.ts'
-import type * as api from '../../app/simulation/runtime/realm-api.ts'
+import { moduleWrapperFunctionName } from '../../app/simulation/platform/globals/stack-traces.ts'
 import type * as servers from '../../app/simulation/servers/realm-api.ts'
+import type * as api from '../../app/simulation/session/realm-api.ts'
 import type * as threads from '../../app/simulation/threads/realm-api.ts'
 import { compileWithCache } from '../code-cache.ts'
 import { nodeHostFunctions } from './host-functions.ts'

@@ -5,7 +5,7 @@ import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-da
 import { PgMessageWriter } from '../../app/simulation/postgres/wire/message-writer.ts'
 import { executeSqlAsText } from '../../app/simulation/postgres/wire/query-as-text.ts'
 import type { PostgresTransport } from '../../app/simulation/postgres/wire/transport-interface.ts'
-import * as realm from '../../app/simulation/runtime/realm-api.ts'
+import * as realm from '../../app/simulation/session/realm-api.ts'
 import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
 import { loadTestPostgresImage } from '../postgres/embedded/test-fixtures.ts'
 import { isRunProblem } from './compile-lab.ts'

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-database.ts'
-import type * as api from '../../app/simulation/runtime/realm-api.ts'
-import type { DatabasePlan } from '../../app/simulation/runtime/realm-api.ts'
+import type * as api from '../../app/simulation/session/realm-api.ts'
+import type { DatabasePlan } from '../../app/simulation/session/realm-api.ts'
 import {
   type CachedTableList,
   type CopiedTable,

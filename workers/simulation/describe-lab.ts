@@ -11,11 +11,11 @@ import type { LabFiles, RunProblem } from '../../app/model/protocol/run-types.ts
 import {
   collectExerciseAnswers,
   resolveExerciseEdits,
-} from '../../app/simulation/exercise/exercise-folder.ts'
-import { findExercise } from '../../app/simulation/exercise/exercise-task.ts'
-import { PatchError } from '../../app/simulation/exercise/parse-patch.ts'
-import { planProgramTrials } from '../../app/simulation/exercise/plan-program-trials.ts'
-import { resolveGradedCode } from '../../app/simulation/exercise/resolve-graded-code.ts'
+} from '../../app/simulation/judging/exercise/exercise-folder.ts'
+import { findExercise } from '../../app/simulation/judging/exercise/exercise-task.ts'
+import { PatchError } from '../../app/simulation/judging/exercise/parse-patch.ts'
+import { planProgramTrials } from '../../app/simulation/judging/exercise/plan-program-trials.ts'
+import { resolveGradedCode } from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
 import {
   isRunProblem,
   loadLabDefinition,

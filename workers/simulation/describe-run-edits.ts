@@ -2,9 +2,9 @@ import { type CodeChanges, describeCodeChanges } from '../../app/model/lab/code-
 import { listKnobNames, replaceKnobAliases } from '../../app/model/lab/knob-names.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { resolveStartingCode } from '../../app/simulation/exercise/exercise-files.ts'
-import { resolveExerciseEdits } from '../../app/simulation/exercise/exercise-folder.ts'
-import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.ts'
+import type { LabDefinition } from '../../app/simulation/definition/lab-definition.ts'
+import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
+import { resolveExerciseEdits } from '../../app/simulation/judging/exercise/exercise-folder.ts'
 
 interface RunEdits {
   readonly isEdited: boolean

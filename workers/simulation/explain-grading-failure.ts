@@ -7,8 +7,8 @@ import type { FailedExerciseRun, FailureContext } from '../../app/model/protocol
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
 import { collectPrintedOutput } from '../../app/model/trace/printed-output.ts'
-import { findFailureContext } from '../../app/simulation/exercise/failure-context.ts'
-import type { GradedCode } from '../../app/simulation/exercise/resolve-graded-code.ts'
+import { findFailureContext } from '../../app/simulation/judging/exercise/failure-context.ts'
+import type { GradedCode } from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
 import { describeCaughtBug } from './caught-bugs.ts'
 import type { GradingRunExecutor } from './grading-run-executor.ts'
 

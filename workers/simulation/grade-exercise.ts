@@ -15,18 +15,19 @@ import type {
 } from '../../app/model/protocol/race-types.ts'
 import { isCheckViolated, type RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
+import type { LabDefinition } from '../../app/simulation/definition/lab-definition.ts'
 import { wouldExitNode } from '../../app/simulation/engine/service-error-collector.ts'
-import { describeOmittedRaces } from '../../app/simulation/exercise/describe-omitted-races.ts'
-import type { DefaultFault } from '../../app/simulation/exercise/draw-default-faults.ts'
-import { compareFailedRequests } from '../../app/simulation/exercise/failed-requests.ts'
+import { describeOmittedRaces } from '../../app/simulation/judging/exercise/describe-omitted-races.ts'
+import type { DefaultFault } from '../../app/simulation/judging/exercise/draw-default-faults.ts'
+import { compareFailedRequests } from '../../app/simulation/judging/exercise/failed-requests.ts'
 import {
   type ExerciseFailure,
   findExerciseFailure,
   getChecksSuspendedByExercise,
   isInvariant,
   listDefaultTrialFailures,
-} from '../../app/simulation/exercise/find-grading-failure.ts'
-import { pickWorseMeasurements } from '../../app/simulation/exercise/metric-targets.ts'
+} from '../../app/simulation/judging/exercise/find-grading-failure.ts'
+import { pickWorseMeasurements } from '../../app/simulation/judging/exercise/metric-targets.ts'
 import {
   isSingleRunExercise,
   listDefaultFaultKinds,
@@ -35,19 +36,18 @@ import {
   planGradingTrials,
   planOtherScenarios,
   raceTrialName,
-} from '../../app/simulation/exercise/plan-grading-runs.ts'
+} from '../../app/simulation/judging/exercise/plan-grading-runs.ts'
 import {
   type GradedCode,
   resolveGradedCode,
-} from '../../app/simulation/exercise/resolve-graded-code.ts'
-import { TrialLog } from '../../app/simulation/exercise/trial-log.ts'
-import { listUntestedRequirements } from '../../app/simulation/exercise/untested-requirements.ts'
-import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.ts'
-import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcome.ts'
+} from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
+import { TrialLog } from '../../app/simulation/judging/exercise/trial-log.ts'
+import { listUntestedRequirements } from '../../app/simulation/judging/exercise/untested-requirements.ts'
+import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
 import {
   createRaceCandidate,
   selectRaceCandidates,
-} from '../../app/simulation/sweep/race-candidates.ts'
+} from '../../app/simulation/judging/sweep/race-candidates.ts'
 import { assistGrading } from './assist-grading.ts'
 import { isRunProblem, loadLabDefinition, selectDefiningLab } from './compile-lab.ts'
 import { explainGradingFailure } from './explain-grading-failure.ts'

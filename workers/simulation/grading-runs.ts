@@ -13,16 +13,16 @@ import type { CrashPointSite } from '../../app/simulation/engine/faults/crash.ts
 import {
   type DefaultFault,
   drawDefaultFaults,
-} from '../../app/simulation/exercise/draw-default-faults.ts'
+} from '../../app/simulation/judging/exercise/draw-default-faults.ts'
 import {
   defaultTrialSeeds,
   listDefaultFaultKinds,
   type PlannedGradingTrial,
-} from '../../app/simulation/exercise/plan-grading-runs.ts'
-import type { GradedCode } from '../../app/simulation/exercise/resolve-graded-code.ts'
-import type { RunInputs } from '../../app/simulation/runtime/run-inputs.ts'
-import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcome.ts'
-import { planCrashesAtCallSites } from '../../app/simulation/sweep/crash-points.ts'
+} from '../../app/simulation/judging/exercise/plan-grading-runs.ts'
+import type { GradedCode } from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
+import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
+import { planCrashesAtCallSites } from '../../app/simulation/judging/sweep/crash-points.ts'
+import type { RunInputs } from '../../app/simulation/session/run-inputs.ts'
 import { isRunProblem } from './compile-lab.ts'
 import {
   type GradingJob,

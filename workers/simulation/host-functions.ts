@@ -5,7 +5,7 @@ import {
   type HostFunctions,
   type KeyDerivation,
   urlPartNames,
-} from '../../app/simulation/runtime/globals/host-functions.ts'
+} from '../../app/simulation/platform/globals/host-functions.ts'
 
 const encoder = new TextEncoder()
 const hashNamePattern = /^(MD5|SHA-(1|256|384|512))$/i

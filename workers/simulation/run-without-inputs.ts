@@ -12,17 +12,17 @@ import {
   type RunSpec,
 } from '../../app/model/protocol/run-types.ts'
 import type { LiveInput, UnjudgeableInput, UserInput } from '../../app/model/sdk/orrery.d.ts'
+import type { LabDefinition } from '../../app/simulation/definition/lab-definition.ts'
+import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
 import {
   attributeChecksToInputs,
   type Excuse,
   findMovedFaults,
   listFaultTimes,
   type RunWithoutInputs,
-} from '../../app/simulation/runtime/inputs/attribute-to-inputs.ts'
-import type { LabDefinition } from '../../app/simulation/runtime/lab-definition.ts'
-import { limitLiveVerdict } from '../../app/simulation/runtime/live/live-verdicts.ts'
-import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcome.ts'
-import type { RunSession } from '../../app/simulation/runtime/run-session.ts'
+} from '../../app/simulation/session/inputs/attribute-to-inputs.ts'
+import { limitLiveVerdict } from '../../app/simulation/session/live/live-verdicts.ts'
+import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import { isRunProblem } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'

@@ -3,6 +3,7 @@ import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { LiveCommand } from '../../app/model/protocol/live-types.ts'
 import type { RunActivity, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { IncrementalHash } from '../../app/simulation/engine/recording/trace-recorder-types.ts'
+import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
 import type {
   PreparedDatabase,
   ServiceMigration,
@@ -11,10 +12,9 @@ import {
   type DatabasePlan,
   listLabDatabases,
   type StartableRun,
-} from '../../app/simulation/runtime/realm-api.ts'
-import type { RunInputs, TraceRecordingSetup } from '../../app/simulation/runtime/run-inputs.ts'
-import type { FinishedRunOutcome } from '../../app/simulation/runtime/run-outcome.ts'
-import type { RunSession } from '../../app/simulation/runtime/run-session.ts'
+} from '../../app/simulation/session/realm-api.ts'
+import type { RunInputs, TraceRecordingSetup } from '../../app/simulation/session/run-inputs.ts'
+import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import {
   findSqlCheckIdentifiers,
   type SqlCheckOptions,

@@ -4,7 +4,7 @@
  */
 
 import { type RunSqlTable, runSqlTables } from '../../app/model/trace/sql-schema.ts'
-import type { RunTableSource } from '../../app/simulation/runtime/checks/postgres-copy-format.ts'
+import type { RunTableSource } from '../../app/simulation/judging/checks/postgres-copy-format.ts'
 import {
   type CopiedTable,
   copyRowsIntoTable,

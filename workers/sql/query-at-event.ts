@@ -1,6 +1,6 @@
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { getServiceOfInstance } from '../../app/model/trace/fault-target-names.ts'
-import type { RunTableSource } from '../../app/simulation/runtime/checks/postgres-copy-format.ts'
+import type { RunTableSource } from '../../app/simulation/judging/checks/postgres-copy-format.ts'
 import { type CopiedTable, copyTablesOut } from '../postgres/copy-tables.ts'
 import { PgReplayServer } from '../postgres/server/replay-server.ts'
 import { addAgeIfNeeded } from './apache-age.ts'

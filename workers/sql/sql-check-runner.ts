@@ -1,9 +1,9 @@
 /** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
 
 import type { NameChange } from '../../app/model/lab/name-changes.ts'
-import { restoreName, selectNames } from '../../app/simulation/runtime/checks/original-names.ts'
-import type { CheckQueryExecutor } from '../../app/simulation/runtime/checks/sql-check.ts'
-import type { RunSession } from '../../app/simulation/runtime/run-session.ts'
+import { restoreName, selectNames } from '../../app/simulation/judging/checks/original-names.ts'
+import type { CheckQueryExecutor } from '../../app/simulation/judging/checks/sql-check.ts'
+import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
 import { SqlCheckDatabase } from './database-for-checks.ts'

@@ -11,7 +11,7 @@ import {
 import {
   formatTableForPgCopy,
   type RunTableSource,
-} from '../../app/simulation/runtime/checks/postgres-copy-format.ts'
+} from '../../app/simulation/judging/checks/postgres-copy-format.ts'
 import {
   type CopiedTable,
   copyRowsIntoTable,

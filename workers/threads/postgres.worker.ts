@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-database.ts'
-import { prepareDatabase } from '../../app/simulation/runtime/realm-api.ts'
+import { prepareDatabase } from '../../app/simulation/session/realm-api.ts'
 import { DatabaseThreadRuntime } from '../../app/simulation/threads/database-runtime.ts'
 import { RealTimeScheduler } from '../../app/simulation/threads/real-time-simulation.ts'
 import { SharedFaultFlags } from '../../app/simulation/threads/shared-fault-flags.ts'

@@ -5,7 +5,7 @@ import { defaultRunLimits } from '../../app/model/protocol/run-limits.ts'
 import type { RunDoneReport, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { TraceLane } from '../../app/model/trace/format.ts'
 import { resolveModuleLocation } from '../../app/model/trace/source-lines.ts'
-import type { RunInputs } from '../../app/simulation/runtime/run-inputs.ts'
+import type { RunInputs } from '../../app/simulation/session/run-inputs.ts'
 import type {
   InstanceThreadHost,
   ThreadCoordinator,

@@ -7,7 +7,7 @@ import {
 } from '../../app/model/trace/fault-target-names.ts'
 import { decodeSourceLine, type ModuleLineRange } from '../../app/model/trace/source-lines.ts'
 import type { ServiceMigration } from '../../app/simulation/postgres/prepared-database.ts'
-import type { DatabasePlan } from '../../app/simulation/runtime/realm-api.ts'
+import type { DatabasePlan } from '../../app/simulation/session/realm-api.ts'
 import type {
   InstanceThreadHost,
   InstanceThreadSpec,

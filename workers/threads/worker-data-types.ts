@@ -3,7 +3,7 @@
 import type { MessagePort } from 'node:worker_threads'
 import type { CompiledModule } from '../../app/model/protocol/compiled-module.ts'
 import type { ServiceMigration } from '../../app/simulation/postgres/prepared-database.ts'
-import type { DatabasePlan } from '../../app/simulation/runtime/realm-api.ts'
+import type { DatabasePlan } from '../../app/simulation/session/realm-api.ts'
 import type { InstanceThreadSpec } from '../../app/simulation/threads/coordinator.ts'
 import type { DatabaseThreadResult } from '../../app/simulation/threads/database-runtime.ts'
 import type { SharedFaultFlagMemory } from '../../app/simulation/threads/shared-fault-flags.ts'

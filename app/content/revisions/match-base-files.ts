@@ -5,7 +5,7 @@ import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import {
   type ExerciseFileSpec,
   resolveStartingCode,
-} from '../../simulation/exercise/exercise-files.ts'
+} from '../../simulation/judging/exercise/exercise-files.ts'
 import { isSameCode } from './normalize-code.ts'
 
 /** An exercise, together with the files of the revision that it belongs to. */

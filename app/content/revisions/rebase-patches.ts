@@ -7,18 +7,18 @@ import {
 } from '../../model/lab/lab-files.ts'
 import { getPatchPath } from '../../model/lab/patch-files.ts'
 import type { Edit } from '../../model/sdk/orrery.d.ts'
-import type { WrongAnswerSection } from '../../simulation/exercise/answer-patches.ts'
-import { applyExerciseEdits } from '../../simulation/exercise/apply-edits.ts'
+import type { WrongAnswerSection } from '../../simulation/judging/exercise/answer-patches.ts'
+import { applyExerciseEdits } from '../../simulation/judging/exercise/apply-edits.ts'
 import {
   listBaseNames,
   readWrongAnswers,
   startPatchName,
   wrongPatchName,
-} from '../../simulation/exercise/exercise-folder.ts'
-import { formatPatch } from '../../simulation/exercise/format-patch.ts'
-import { formatWrongAnswer } from '../../simulation/exercise/format-wrong-answer.ts'
-import { parsePatch } from '../../simulation/exercise/parse-patch.ts'
-import { writeSection } from '../../simulation/exercise/plan-answer-update.ts'
+} from '../../simulation/judging/exercise/exercise-folder.ts'
+import { formatPatch } from '../../simulation/judging/exercise/format-patch.ts'
+import { formatWrongAnswer } from '../../simulation/judging/exercise/format-wrong-answer.ts'
+import { parsePatch } from '../../simulation/judging/exercise/parse-patch.ts'
+import { writeSection } from '../../simulation/judging/exercise/plan-answer-update.ts'
 import { applyRewordings, findRewordings, type Rewordings } from './find-rewordings.ts'
 import { type MergeConflict, mergeCode } from './merge-code.ts'
 import { isSameCode } from './normalize-code.ts'

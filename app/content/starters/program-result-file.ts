@@ -1,6 +1,6 @@
 /** The file in which `orrery exercise --result` leaves its progress and verdict for the window. */
 import { z } from 'zod'
-import type { ProgramReport } from '../../simulation/exercise/program-report.ts'
+import type { ProgramReport } from '../../simulation/judging/exercise/program-report.ts'
 
 export const programResultFormat = 'orrery-program-result'
 export const programResultFileName = 'result.json'

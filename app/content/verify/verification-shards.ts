@@ -7,7 +7,7 @@ import { hashText } from '../../analysis/formats/text-hash.ts'
 import type { ExerciseVerdict } from '../../model/protocol/exercise-types.ts'
 import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { SweepResult, SweepShare, SweepSpec } from '../../model/protocol/sweep-types.ts'
-import { mergeSweepResults } from '../../simulation/sweep/merge-sweep-results.ts'
+import { mergeSweepResults } from '../../simulation/judging/sweep/merge-sweep-results.ts'
 import {
   createSkippedResult,
   type GradingRequest,

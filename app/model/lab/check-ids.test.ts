@@ -3,7 +3,7 @@ import { findCheckByPrefix } from '../../content/lesson/resolve-live-number.ts'
 import {
   createLabDefinition,
   createLabDescription,
-} from '../../simulation/runtime/lab-definition.ts'
+} from '../../simulation/definition/lab-definition.ts'
 import { findStoredCheckResult } from './check-ids.ts'
 
 const createCheck = (name: string, identity: object = {}) => ({

@@ -5,7 +5,7 @@
  *
  * 1. Pin the package in `devDependencies`, and list it here with its entry points.
  * 2. If it loads a Node.js module that the realm lacks, add the module to
- *    `app/model/protocol/builtin-modules.ts` and implement it in `app/simulation/runtime/modules`.
+ *    `app/model/protocol/builtin-modules.ts` and implement it in `app/simulation/platform/modules`.
  * 3. Add a probe to `tests/libraries/probes`, which runs the same code in the simulation and on
  *    Node.js, and list the package in `docs/reference/libraries.md`.
  *

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runTestSimulation } from '../../../tests/engine/harness.ts'
-import { serviceGlobalNames } from '../../simulation/runtime/load-module.ts'
-import { labDefinitionBuilders } from '../../simulation/runtime/sdk/lab-builders.ts'
+import { labDefinitionBuilders } from '../../simulation/definition/lab-builders.ts'
+import { serviceGlobalNames } from '../../simulation/platform/load-module.ts'
 import { listSdkNames } from './manifest.ts'
 
 test('the simulation creates every name that a service can use', async () => {

@@ -6,7 +6,7 @@
  *
  * 1. Declare it in `orrery.d.ts`, with a comment for the editor, and add it and its types here. A
  *    function for `lab.ts` or `checks.ts` is a `labExport`, which needs only an implementation in
- *    `app/simulation/runtime/sdk/lab-builders.ts`.
+ *    `app/simulation/definition/lab-builders.ts`.
  * 2. Implement it in the factory of its `group`, in that folder. If it records an event, set
  *    `tracksLine`, and the compiler rewrites `name(a)` to `$name(line, a)`. Take time and random
  *    numbers only from the simulation. Do nothing if `instance.alive` is false, because code can

@@ -1,6 +1,6 @@
 /**
  * The Orrery SDK. The editor uses this file for completion and documentation, and the compiler
- * checks imports against it. The implementation is in `app/simulation/runtime/sdk`.
+ * checks imports against it. The implementation is in `app/simulation/platform/sdk`.
  *
  * All times are in virtual milliseconds unless a name specifies another unit. `Date`,
  * `performance.now`, `setTimeout`, `setInterval`, `Math.random`, and `crypto.randomUUID` use the

@@ -12,7 +12,7 @@ import type {
   SocketSession,
 } from '../engine/sockets/socket-types.ts'
 import { fromByteString, toByteString } from '../engine/sockets/utf8.ts'
-import { guardHostFunctions } from '../runtime/globals/guard-host-functions.ts'
+import { guardHostFunctions } from '../platform/globals/guard-host-functions.ts'
 import type { ThreadCoordinator } from '../threads/coordinator.ts'
 import { AmqpRenaming } from './amqp-renaming.ts'
 import { BrokerNames } from './broker-names.ts'

@@ -3,16 +3,16 @@ import type { RpcCall } from '../engine/instances/instance.ts'
 import type { ConnectionEnd } from '../engine/network/connection-types.ts'
 import { pushOverConnection } from '../engine/rpc/connection-calls.ts'
 import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
-import { isFailedCommand } from '../runtime/components/cache/command-arguments.ts'
-import { answerCommand, receiveCommands } from '../runtime/components/cache/command-calls.ts'
-import { transactionMethod } from '../runtime/components/cache/command-executor.ts'
-import { fromRawReply } from '../runtime/components/cache/raw-replies.ts'
+import { isFailedCommand } from '../platform/components/cache/command-arguments.ts'
+import { answerCommand, receiveCommands } from '../platform/components/cache/command-calls.ts'
+import { transactionMethod } from '../platform/components/cache/command-executor.ts'
+import { fromRawReply } from '../platform/components/cache/raw-replies.ts'
 import {
   type ComponentHost,
   createRefusal,
   readClockMs,
-} from '../runtime/components/component-host.ts'
-import { guardHostFunctions } from '../runtime/globals/guard-host-functions.ts'
+} from '../platform/components/component-host.ts'
+import { guardHostFunctions } from '../platform/globals/guard-host-functions.ts'
 import { decodeMessageBatch } from '../threads/message-batcher.ts'
 import { toRealTimes, toRunTimes } from './redis-times.ts'
 

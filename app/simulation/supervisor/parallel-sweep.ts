@@ -5,8 +5,8 @@
 import type { LabProcessReport } from '../../model/protocol/lab-process-messages.ts'
 import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from '../../model/protocol/sweep-types.ts'
-import { mergeSweepCoverage } from '../sweep/coverage.ts'
-import { mergeSweepResults } from '../sweep/merge-sweep-results.ts'
+import { mergeSweepCoverage } from '../judging/sweep/coverage.ts'
+import { mergeSweepResults } from '../judging/sweep/merge-sweep-results.ts'
 import type { LabProcessJobHandle } from './lab-process-job.ts'
 import type { Supervisor } from './supervisor.ts'
 

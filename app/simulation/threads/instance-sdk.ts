@@ -9,39 +9,39 @@ import { msToUs } from '../engine/instances/timers.ts'
 import { clonePayload } from '../engine/network/clone-payload.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { withSourceLocation } from '../engine/source-locations.ts'
-import { type AbortSignal, isTimeoutSignal } from '../runtime/globals/abort.ts'
-import { createSdkCoroutineVariants } from '../runtime/sdk/coroutine-variants.ts'
-import { createHttpBindings } from '../runtime/sdk/create-http-bindings.ts'
-import { createInstanceInfoBindings } from '../runtime/sdk/create-sdk.ts'
-import { createDatabaseBindings } from '../runtime/sdk/database.ts'
-import { CallError, DatabaseError, Nack } from '../runtime/sdk/errors.ts'
+import { type AbortSignal, isTimeoutSignal } from '../platform/globals/abort.ts'
+import { createSdkCoroutineVariants } from '../platform/sdk/coroutine-variants.ts'
+import { createHttpBindings } from '../platform/sdk/create-http-bindings.ts'
+import { createInstanceInfoBindings } from '../platform/sdk/create-sdk.ts'
+import { createDatabaseBindings } from '../platform/sdk/database.ts'
+import { CallError, DatabaseError, Nack } from '../platform/sdk/errors.ts'
 import {
   createInstanceInstrumentationHooks,
   createRequestContextHooks,
-} from '../runtime/sdk/instrumentation-hooks.ts'
+} from '../platform/sdk/instrumentation-hooks.ts'
 import {
   createConsoleBindings,
   createLogBindings,
   createMetricApi,
   type MetricValueRecorder,
-} from '../runtime/sdk/log-and-metrics.ts'
-import { type BrokerClient, createMessagingBindings } from '../runtime/sdk/messaging.ts'
-import { createPlatformBindings, type PlatformClient } from '../runtime/sdk/replica-management.ts'
-import { reportDuplicateHandler } from '../runtime/sdk/rpc.ts'
-import { createSleepAndWorkBindings } from '../runtime/sdk/sleep-and-work.ts'
+} from '../platform/sdk/log-and-metrics.ts'
+import { type BrokerClient, createMessagingBindings } from '../platform/sdk/messaging.ts'
+import { createPlatformBindings, type PlatformClient } from '../platform/sdk/replica-management.ts'
+import { reportDuplicateHandler } from '../platform/sdk/rpc.ts'
+import { createSleepAndWorkBindings } from '../platform/sdk/sleep-and-work.ts'
 import {
   createNeverSettlingPromise,
   omitSourceLineArgument,
-} from '../runtime/sdk/source-line-tracking.ts'
-import { createTimerBindings } from '../runtime/sdk/timers.ts'
-import { createTraceContextBindings } from '../runtime/sdk/trace-context.ts'
-import { copyArgument } from '../runtime/sdk/validate-arguments.ts'
+} from '../platform/sdk/source-line-tracking.ts'
+import { createTimerBindings } from '../platform/sdk/timers.ts'
+import { createTraceContextBindings } from '../platform/sdk/trace-context.ts'
+import { copyArgument } from '../platform/sdk/validate-arguments.ts'
 import {
   checkCallArguments,
   checkHandleArguments,
   type RpcCallSettings,
   type RpcHandlerSettings,
-} from '../runtime/sdk/validate-rpc-arguments.ts'
+} from '../platform/sdk/validate-rpc-arguments.ts'
 import type { ThreadCpuWorker } from './cpu-work.ts'
 import type { InstanceThreadContext } from './instance-context.ts'
 import { coordinatorMessageKinds } from './messages.ts'

@@ -23,7 +23,7 @@ import { abortCall } from '../engine/rpc/abort-call.ts'
 import type { CallFailure } from '../engine/rpc/call-types.ts'
 import { sendRpcRequest } from '../engine/rpc/send-request.ts'
 import { Deque } from '../engine/scheduler/deque.ts'
-import { type ConsumerRegistration, registerLocalConsumer } from '../runtime/sdk/messaging.ts'
+import { type ConsumerRegistration, registerLocalConsumer } from '../platform/sdk/messaging.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import {
   coordinatorMessageKinds,

@@ -7,14 +7,14 @@ import type { CompiledModule, ModuleFunctionFactory } from '../../model/protocol
 import { selectFaultKinds } from '../../model/sdk/fault-kinds.ts'
 import type { TraceLane } from '../../model/trace/format.ts'
 import { createEmptyLane } from '../../model/trace/source-lines.ts'
+import { LabError } from '../definition/lab-definition.ts'
 import type { SimulationConfig } from '../engine/simulation-config.ts'
 import { setModuleLines } from '../engine/source-locations.ts'
-import { startCache } from '../runtime/components/cache/cache-server.ts'
-import type { StartCache } from '../runtime/components/create-component-server.ts'
-import { nativePromiseThen, setActiveSimulation } from '../runtime/globals/install-globals.ts'
-import { LabError } from '../runtime/lab-definition.ts'
-import type { RunInputs } from '../runtime/run-inputs.ts'
-import { RunSession } from '../runtime/run-session.ts'
+import { startCache } from '../platform/components/cache/cache-server.ts'
+import type { StartCache } from '../platform/components/create-component-server.ts'
+import { nativePromiseThen, setActiveSimulation } from '../platform/globals/install-globals.ts'
+import type { RunInputs } from '../session/run-inputs.ts'
+import { RunSession } from '../session/run-session.ts'
 import {
   createThreadCoordinator,
   type InstanceThreadHost,

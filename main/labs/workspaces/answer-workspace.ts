@@ -21,7 +21,7 @@ import {
   findReadOnlyViolation,
   resolveStartingCode,
   type StartingCode,
-} from '../../../app/simulation/exercise/exercise-files.ts'
+} from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LabWorkspace } from './lab-workspace.ts'
 import { getRunSettings, type PlannedRun, type RunParams, type Workspace } from './workspace.ts'

@@ -1,7 +1,7 @@
 /** Loads a lab, or one of its revisions, into the store. */
 import type { LabContents } from '../../../app/contract/api.ts'
 import { formatWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
-import { findExercise } from '../../../app/simulation/exercise/exercise-task.ts'
+import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 import { getLabRevisionKey, isRevisionDisplayed, labRevisionStore } from './lab-revision.ts'

@@ -3,7 +3,7 @@
  *
  * 1. Declare its data in `app/model/sdk/views`. Export it from `orrery.d.ts`, add it to
  *    `ViewDataByKind`, and list the new types in `app/model/sdk/manifest.ts`.
- * 2. Write its parser and its parts in `app/simulation/runtime/views/kinds`, and list it in
+ * 2. Write its parser and its parts in `app/simulation/judging/views/kinds`, and list it in
  *    `view-kinds.ts`.
  * 3. Write its drawing in `renderer/panes/figure/kinds`, and list it here. A drawing is a pure
  *    function of its data and a `Frame`, and it must fit into 800×460 px. Build it from

@@ -1,6 +1,6 @@
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
-import { capitalize, toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { capitalize, toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { t } from '../../base/i18n/translate.ts'

@@ -1,6 +1,6 @@
 import { toStoryWitness } from '../../../app/analysis/story/story-input.ts'
 import { isCheckViolated, type RunResult } from '../../../app/model/protocol/run-types.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { Experiment } from '../../base/store/code-tab.ts'
 import { findDraft } from '../../base/store/experiment-draft.ts'

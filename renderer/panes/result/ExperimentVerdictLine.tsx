@@ -1,6 +1,6 @@
 import { isRepair, type Shortfall } from '../../../app/content/course/judge-experiment.ts'
 import { getCheckResultLabel } from '../../../app/model/protocol/run-types.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'

@@ -15,7 +15,7 @@ import {
 import type { NoteSuggestion } from '../../../app/content/course/note-panes.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { formatMetricLabel } from '../../workspace/current-run/metric-labels.ts'
 import type { RunRecord } from '../../workspace/run-history/finished-runs.ts'

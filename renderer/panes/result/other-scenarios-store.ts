@@ -1,7 +1,7 @@
 /** Runs the code of the displayed run in the lab's other scenarios, one at a time. */
 
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { executeHiddenRun } from '../../workspace/current-run/execute-hidden-run.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../../app/analysis/story/format-failure-markdown.ts'
 import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { collectPrintedOutput } from '../../../app/model/trace/printed-output.ts'
-import { formatPatch } from '../../../app/simulation/exercise/format-patch.ts'
+import { formatPatch } from '../../../app/simulation/judging/exercise/format-patch.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import type { FileTextsByName } from '../../base/store/variant-files.ts'

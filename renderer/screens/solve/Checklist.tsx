@@ -5,8 +5,8 @@ import type {
   ReportedRequirement,
   ReportedTarget,
   RequirementState,
-} from '../../../app/simulation/exercise/exercise-report.ts'
-import { findBestMeasurement } from '../../../app/simulation/exercise/metric-targets.ts'
+} from '../../../app/simulation/judging/exercise/exercise-report.ts'
+import { findBestMeasurement } from '../../../app/simulation/judging/exercise/metric-targets.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'

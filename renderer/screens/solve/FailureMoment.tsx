@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { chooseView } from '../../../app/analysis/story/choose-view.ts'
-import type { ReportedFailure } from '../../../app/simulation/exercise/exercise-report.ts'
+import type { ReportedFailure } from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'

@@ -1,4 +1,4 @@
-import type { ReportedFailure } from '../../../app/simulation/exercise/exercise-report.ts'
+import type { ReportedFailure } from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'

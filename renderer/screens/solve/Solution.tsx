@@ -1,4 +1,4 @@
-import type { DiffHunk } from '../../../app/simulation/exercise/solution-diff.ts'
+import type { DiffHunk } from '../../../app/simulation/judging/exercise/solution-diff.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { HighlightedCode } from '../../panes/lesson/CodeBlock.tsx'
 import { Markdown, MarkdownLine } from './Markdown.tsx'

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { getSymptom } from '../../../app/progress/study/incidents.ts'
-import { findSectionTitle } from '../../../app/simulation/exercise/exercise-task.ts'
+import { findSectionTitle } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'

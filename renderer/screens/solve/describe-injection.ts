@@ -4,8 +4,8 @@ import { formatFaultArgument } from '../../../app/analysis/formats/fault-argumen
 import type {
   InjectedFault,
   ReportedFailure,
-} from '../../../app/simulation/exercise/exercise-report.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+} from '../../../app/simulation/judging/exercise/exercise-report.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getKnobLabel } from '../../base/store/variant-label.ts'

@@ -3,7 +3,7 @@
 import type { ApiEventPayload } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
-import { findExercise } from '../../../app/simulation/exercise/exercise-task.ts'
+import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diffExerciseEdits } from '../../../app/simulation/exercise/solution-diff.ts'
+import { diffExerciseEdits } from '../../../app/simulation/judging/exercise/solution-diff.ts'
 import { findLineToChange } from './line-to-change.ts'
 
 const edge = "import { a } from 'orrery'\n\nconst one = 1\nconst ttlMs = 0\nhandle()\n"

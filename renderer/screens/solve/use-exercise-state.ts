@@ -7,12 +7,12 @@ import {
   createExerciseReport,
   type ExerciseReport,
   type ReportedRequirement,
-} from '../../../app/simulation/exercise/exercise-report.ts'
+} from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import {
   type ExerciseTask,
   getExerciseTask,
-} from '../../../app/simulation/exercise/exercise-task.ts'
-import type { ProgramReport } from '../../../app/simulation/exercise/program-report.ts'
+} from '../../../app/simulation/judging/exercise/exercise-task.ts'
+import type { ProgramReport } from '../../../app/simulation/judging/exercise/program-report.ts'
 import { useStore } from '../../create-store.ts'
 import { useIsUnexplainedIncident } from '../../workspace/current-run/hidden-faults.ts'
 import {

@@ -2,7 +2,7 @@
 
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import { isCheckViolated, type RunResult } from '../../../app/model/protocol/run-types.ts'
-import { toSentence } from '../../../app/simulation/exercise/exercise-task.ts'
+import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { RunState } from './run-state.ts'
 

@@ -100,7 +100,7 @@ export function readDependencyGraph() {
     if (!/^(patterns|resources|tests)\//.test(file)) continue
     // Services receive Orrery's implementation of a module such as `redis`.
     for (const [, name] of text.matchAll(/from '(\w+)'/g))
-      add(file, `app/simulation/runtime/modules/${name === 'ws' ? 'websocket' : name}`)
+      add(file, `app/simulation/platform/modules/${name === 'ws' ? 'websocket' : name}`)
   }
 
   /**

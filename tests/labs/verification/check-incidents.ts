@@ -1,7 +1,7 @@
 /** Checks what the incidents of a shipped lab refer to: other labs, and the charts of their run. */
 import { buildChart, hasChartData } from '../../../app/analysis/charts/build-chart.ts'
 import { getSystemFolder } from '../../../app/model/lab/exercise-systems.ts'
-import { resolveStartingCode } from '../../../app/simulation/exercise/exercise-files.ts'
+import { resolveStartingCode } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { readLabCharts } from '../../../workers/read-lab-charts.ts'
 import { listLabIds } from '../../../workers/read-labs.ts'
 import { labsFolder } from '../../support/test-scope.ts'

@@ -11,7 +11,7 @@ import { EventKind, type MetricSeries } from '../../../app/model/trace/format.ts
 import { readHttpResponse } from '../../../app/model/trace/http-rows.ts'
 import { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
-import { listCallViews } from '../../../app/simulation/runtime/checks/call-views.ts'
+import { listCallViews } from '../../../app/simulation/judging/checks/call-views.ts'
 import type { LabCheck } from './lab-session.ts'
 
 /** Counts the requests and messages of a service, and their errors, without the overview's code. */

@@ -3,7 +3,7 @@ import { listStoryGaps } from '../../../app/analysis/story/list-story-gaps.ts'
 import { collectExercises } from '../../../app/content/verify/exercises/exercise-answers.ts'
 import type { VerificationExecutor } from '../../../app/content/verify/verification-part.ts'
 import type { ExerciseVerdict, GradingScope } from '../../../app/model/protocol/exercise-types.ts'
-import { isExerciseTargetReached } from '../../../app/simulation/exercise/metric-targets.ts'
+import { isExerciseTargetReached } from '../../../app/simulation/judging/exercise/metric-targets.ts'
 import { isThoroughTestRun } from '../../support/test-scope.ts'
 import type { LabSession } from './lab-session.ts'
 

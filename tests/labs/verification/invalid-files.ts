@@ -1,7 +1,7 @@
 /** Finds all of a lab's files that cannot be used, so that the other checks can do without them. */
 import { findSystemOfFile } from '../../../app/model/lab/exercise-systems.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
-import { buildAnswerCode } from '../../../app/simulation/exercise/exercise-files.ts'
+import { buildAnswerCode } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
 import { type LabSession, openLabSession } from './lab-session.ts'
 

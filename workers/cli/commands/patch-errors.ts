@@ -1,5 +1,5 @@
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
-import { PatchError } from '../../../app/simulation/exercise/parse-patch.ts'
+import { PatchError } from '../../../app/simulation/judging/exercise/parse-patch.ts'
 import { InvalidLabError } from '../resolve-run-arguments.ts'
 
 /** Runs an operation, and reports a patch that does not apply as an error in the lab. */

@@ -7,8 +7,8 @@ import { type LabFileMap, resolveVariantFiles } from '../../../app/model/lab/lab
 import { getPatchPath, isPatchFile, patchNameRule } from '../../../app/model/lab/patch-files.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import type { Edit } from '../../../app/model/sdk/orrery.d.ts'
-import { isWrongAnswerName } from '../../../app/simulation/exercise/answer-patches.ts'
-import { applyExerciseEdits } from '../../../app/simulation/exercise/apply-edits.ts'
+import { isWrongAnswerName } from '../../../app/simulation/judging/exercise/answer-patches.ts'
+import { applyExerciseEdits } from '../../../app/simulation/judging/exercise/apply-edits.ts'
 import {
   folderPatchNameRule,
   isAlternativeName,
@@ -18,10 +18,10 @@ import {
   resolveWrongAnswerEdits,
   startPatchName,
   wrongPatchName,
-} from '../../../app/simulation/exercise/exercise-folder.ts'
-import { formatPatch } from '../../../app/simulation/exercise/format-patch.ts'
-import { parsePatch } from '../../../app/simulation/exercise/parse-patch.ts'
-import { planAnswerUpdate } from '../../../app/simulation/exercise/plan-answer-update.ts'
+} from '../../../app/simulation/judging/exercise/exercise-folder.ts'
+import { formatPatch } from '../../../app/simulation/judging/exercise/format-patch.ts'
+import { parsePatch } from '../../../app/simulation/judging/exercise/parse-patch.ts'
+import { planAnswerUpdate } from '../../../app/simulation/judging/exercise/plan-answer-update.ts'
 import { getLabFolder } from '../../content-paths.ts'
 import type { PatchArgs } from '../args/patch.ts'
 import { UsageError } from '../args/usage-error.ts'

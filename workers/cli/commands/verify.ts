@@ -9,7 +9,7 @@ import {
 import { verifyLab } from '../../../app/content/verify/verify-lab.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { mergeRaceSummaries } from '../../../app/simulation/sweep/race-candidates.ts'
+import { mergeRaceSummaries } from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import { sourceAnalyzer } from '../../mutation/source-analyzer.ts'
 import { readGlossary } from '../../read-labs.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'

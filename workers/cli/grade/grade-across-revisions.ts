@@ -11,7 +11,7 @@ import {
 import { isSameCode } from '../../../app/content/revisions/normalize-code.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../../app/model/protocol/exercise-types.ts'
-import { findReadOnlyViolation } from '../../../app/simulation/exercise/exercise-files.ts'
+import { findReadOnlyViolation } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { readExerciseChanges, readLabArchive } from '../../lab-archive.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
 import { type CliCommandContext, loadStartingCode } from '../resolve-run-arguments.ts'

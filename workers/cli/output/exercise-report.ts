@@ -15,11 +15,11 @@ import {
   type ReportedFailure,
   type ReportedTarget,
   type RequirementState,
-} from '../../../app/simulation/exercise/exercise-report.ts'
+} from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import {
   findSectionTitle,
   getExerciseTask,
-} from '../../../app/simulation/exercise/exercise-task.ts'
+} from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import { formatRerunCommand } from './run-report.ts'
 import { formatStorySection } from './story-report.ts'

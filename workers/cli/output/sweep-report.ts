@@ -7,7 +7,7 @@ import type {
   SweepViolation,
 } from '../../../app/model/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { isOverlapFault } from '../../../app/simulation/sweep/race-candidates.ts'
+import { isOverlapFault } from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import { resolveSourcePath } from '../lab-folder/source-paths.ts'
 import { formatComparisonResults } from './comparisons-report.ts'
 import { formatFaultForTerminal } from './format-fault.ts'

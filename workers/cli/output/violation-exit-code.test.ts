@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import type { SweepAudit, SweepResult, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
-import { auditRun, mergeAudits } from '../../../app/simulation/sweep/summarize-verified-checks.ts'
+import {
+  auditRun,
+  mergeAudits,
+} from '../../../app/simulation/judging/sweep/summarize-verified-checks.ts'
 import { evaluateRun, evaluateSweep } from './violation-exit-code.ts'
 
 const check = (kind: CheckResult['kind'], held: boolean, judged = true): CheckResult => {

@@ -4,13 +4,13 @@ import { tellStory } from '../../../app/analysis/story/tell-story.ts'
 import type { ExerciseVerdict, GradedTrial } from '../../../app/model/protocol/exercise-types.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { Story } from '../../../app/model/protocol/story-types.ts'
-import type { ProgramVerdict } from '../../../app/simulation/exercise/decide-program-verdict.ts'
-import { createExerciseReport } from '../../../app/simulation/exercise/exercise-report.ts'
-import { failedRequestsCheck } from '../../../app/simulation/exercise/failed-requests.ts'
+import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import { createExerciseReport } from '../../../app/simulation/judging/exercise/exercise-report.ts'
+import { failedRequestsCheck } from '../../../app/simulation/judging/exercise/failed-requests.ts'
 import type {
   ProgramReport,
   ReportedProgramTrial,
-} from '../../../app/simulation/exercise/program-report.ts'
+} from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
 import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
 

@@ -5,14 +5,14 @@ import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
+import { createRunView } from '../../../app/simulation/judging/checks/run-view.ts'
 import {
   decideProgramVerdict,
   type ProgramVerdict,
   type RunFacts,
   type TrialFacts,
-} from '../../../app/simulation/exercise/decide-program-verdict.ts'
-import { tallyRequests } from '../../../app/simulation/exercise/failed-requests.ts'
-import { createRunView } from '../../../app/simulation/runtime/checks/run-view.ts'
+} from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import { tallyRequests } from '../../../app/simulation/judging/exercise/failed-requests.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { LiveSettings } from '../../live/live-settings.ts'
 import {

@@ -1,7 +1,7 @@
 /** Converts between the shards of a sweep and their result files. */
 import type { SweepResult, SweepShare, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
-import { mergeSweepCoverage } from '../../../app/simulation/sweep/coverage.ts'
-import { mergeSweepResults } from '../../../app/simulation/sweep/merge-sweep-results.ts'
+import { mergeSweepCoverage } from '../../../app/simulation/judging/sweep/coverage.ts'
+import { mergeSweepResults } from '../../../app/simulation/judging/sweep/merge-sweep-results.ts'
 import { digestFiles, type ShardFile, serializeShard } from './shard-files.ts'
 
 /** What the report of a sweep needs in addition to its result. */

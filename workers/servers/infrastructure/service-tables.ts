@@ -15,7 +15,7 @@ import {
   catalogTablesSql,
 } from '../../../app/simulation/postgres/embedded/schema-cache.ts'
 import type { ServiceMigration } from '../../../app/simulation/postgres/prepared-database.ts'
-import { createMigrationProblem } from '../../../app/simulation/runtime/realm-api.ts'
+import { createMigrationProblem } from '../../../app/simulation/session/realm-api.ts'
 import { listTableColumnsSql } from '../../postgres/copy-tables.ts'
 import type { FinalTables } from '../interprocess/infrastructure-messages.ts'
 import {

@@ -9,7 +9,7 @@ import { decodeSourceLine } from '../../../app/model/trace/source-lines.ts'
 import type { PublishRequest } from '../../../app/simulation/engine/broker/publish-types.ts'
 import type { BrokerDeclaration } from '../../../app/simulation/engine/broker/topology-declarations.ts'
 import type { CallFailure } from '../../../app/simulation/engine/rpc/call-types.ts'
-import type { ConsumerRegistration } from '../../../app/simulation/runtime/sdk/messaging.ts'
+import type { ConsumerRegistration } from '../../../app/simulation/platform/sdk/messaging.ts'
 import { BrokerNames } from '../../../app/simulation/servers/broker-names.ts'
 import {
   journalRecordKinds,

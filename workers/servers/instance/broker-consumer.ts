@@ -7,7 +7,7 @@ import type amqp from 'amqplib'
 import { EventKind } from '../../../app/model/trace/format.ts'
 import { formatEngineMessage } from '../../../app/model/trace/text/engine-messages.ts'
 import { deadLetterQueueSuffix } from '../../../app/simulation/engine/broker/consumer-dispatch.ts'
-import type { ConsumerRegistration } from '../../../app/simulation/runtime/sdk/messaging.ts'
+import type { ConsumerRegistration } from '../../../app/simulation/platform/sdk/messaging.ts'
 import {
   journalRecordKinds,
   type MessageEnvelope,

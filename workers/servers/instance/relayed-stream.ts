@@ -5,7 +5,7 @@ import { type FrameType, getFrameCallName } from '../../../app/model/trace/webso
 import type {
   SocketCause,
   TracedHandshake,
-} from '../../../app/simulation/runtime/modules/websocket/real-sockets.ts'
+} from '../../../app/simulation/platform/modules/websocket/real-sockets.ts'
 import type { SocketSegment } from '../../../app/simulation/servers/socket-relay.ts'
 
 export type SendSegment = (id: number, segment: SocketSegment, cause: SocketCause) => void

@@ -6,7 +6,7 @@ import type {
   RealSocketEvent,
   RealSocketOptions,
   SocketCause,
-} from '../../../app/simulation/runtime/modules/websocket/real-sockets.ts'
+} from '../../../app/simulation/platform/modules/websocket/real-sockets.ts'
 import type { SocketSegment } from '../../../app/simulation/servers/socket-relay.ts'
 import { RelayedStream, type SendSegment } from './relayed-stream.ts'
 

@@ -3,7 +3,7 @@
 import type { RunProblem, ServerUrls } from '../../../app/model/protocol/run-types.ts'
 import type { TableDefinition } from '../../../app/model/trace/format.ts'
 import type { ServiceMigration } from '../../../app/simulation/postgres/prepared-database.ts'
-import type { DatabasePlan } from '../../../app/simulation/runtime/realm-api.ts'
+import type { DatabasePlan } from '../../../app/simulation/session/realm-api.ts'
 import type { MachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
 import type { DatabaseThreadResult } from '../../../app/simulation/threads/database-runtime.ts'
 import type { CopiedTable } from '../../postgres/copy-tables.ts'

@@ -1,7 +1,7 @@
 /** Reports the clock of a live run and, if it is displayed, what the panes show. */
 import type { RunProgress } from '../../../app/model/protocol/run-types.ts'
 import type { TableDefinition } from '../../../app/model/trace/format.ts'
-import type { StartableRun } from '../../../app/simulation/runtime/realm-api.ts'
+import type { StartableRun } from '../../../app/simulation/session/realm-api.ts'
 import { serializeStores } from '../single-run.ts'
 
 const intervalMs = 250

@@ -1,6 +1,6 @@
 /** Paces a live run that a person drives, until they stop it. */
 import { liveLimits } from '../../../app/model/protocol/live-types.ts'
-import type { RunSession } from '../../../app/simulation/runtime/run-session.ts'
+import type { RunSession } from '../../../app/simulation/session/run-session.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
 import { LiveClock } from './live-clock.ts'
 import { RealTimeLoop, type RealTimePorts } from './real-time-loop.ts'

@@ -5,8 +5,8 @@ import type {
   UntimedInput,
 } from '../../../app/model/protocol/live-types.ts'
 import type { LiveInput } from '../../../app/model/sdk/orrery.d.ts'
-import type { LiveInputs } from '../../../app/simulation/runtime/live/live-inputs.ts'
-import type { RunSession } from '../../../app/simulation/runtime/run-session.ts'
+import type { LiveInputs } from '../../../app/simulation/session/live/live-inputs.ts'
+import type { RunSession } from '../../../app/simulation/session/run-session.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
 import type { LiveClock } from './live-clock.ts'
 

@@ -1,6 +1,6 @@
 /** Detects service code that needs a new PostgreSQL server for each run. */
 import { getLearnerCode } from '../../../app/model/protocol/compiled-module.ts'
-import type { RunInputs } from '../../../app/simulation/runtime/run-inputs.ts'
+import type { RunInputs } from '../../../app/simulation/session/run-inputs.ts'
 
 /** Transaction IDs keep increasing across runs on a server whose tables are only reloaded. */
 const transactionIdPattern =

@@ -1,7 +1,7 @@
 /** Runs the race tests of a sweep or a verification, and reports them as a sweep of their own. */
 import type { FailedRaceRun, RaceCandidate } from '../../../app/model/protocol/race-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
-import { SweepViolationCollector } from '../../../app/simulation/sweep/violation-collector.ts'
+import { SweepViolationCollector } from '../../../app/simulation/judging/sweep/violation-collector.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
 import { computeScheduleFingerprint } from './shrink-violations.ts'

@@ -5,25 +5,28 @@
 
 import type { RunProblem } from '../../../app/model/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
-import type { FinishedRunOutcome } from '../../../app/simulation/runtime/run-outcome.ts'
-import { SweepCoverageRecorder } from '../../../app/simulation/sweep/coverage.ts'
+import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
+import { SweepCoverageRecorder } from '../../../app/simulation/judging/sweep/coverage.ts'
 import {
   createFaultPlanSource,
   getMaxSweepSchedules,
   getSweepBaselineRequirement,
   type SweepBaselineRun,
-} from '../../../app/simulation/sweep/create-fault-plan-source.ts'
+} from '../../../app/simulation/judging/sweep/create-fault-plan-source.ts'
 import type {
   FaultPlanSource,
   SweepPartition,
   SweepSchedule,
-} from '../../../app/simulation/sweep/fault-schedule.ts'
-import { createRaceCandidate } from '../../../app/simulation/sweep/race-candidates.ts'
-import { SweepRunObservations } from '../../../app/simulation/sweep/run-observations.ts'
-import { findUnknownDatabase } from '../../../app/simulation/sweep/selected-databases.ts'
-import { auditRun, mergeAudits } from '../../../app/simulation/sweep/summarize-verified-checks.ts'
-import { getSeedShare } from '../../../app/simulation/sweep/sweep-shares.ts'
-import { SweepViolationCollector } from '../../../app/simulation/sweep/violation-collector.ts'
+} from '../../../app/simulation/judging/sweep/fault-schedule.ts'
+import { createRaceCandidate } from '../../../app/simulation/judging/sweep/race-candidates.ts'
+import { SweepRunObservations } from '../../../app/simulation/judging/sweep/run-observations.ts'
+import { findUnknownDatabase } from '../../../app/simulation/judging/sweep/selected-databases.ts'
+import {
+  auditRun,
+  mergeAudits,
+} from '../../../app/simulation/judging/sweep/summarize-verified-checks.ts'
+import { getSeedShare } from '../../../app/simulation/judging/sweep/sweep-shares.ts'
+import { SweepViolationCollector } from '../../../app/simulation/judging/sweep/violation-collector.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import { runLabComparisons } from '../run-comparisons.ts'

@@ -6,11 +6,11 @@ import type {
   SweepSpec,
   SweepViolation,
 } from '../../../app/model/protocol/sweep-types.ts'
-import { isOverlapFault } from '../../../app/simulation/sweep/race-candidates.ts'
+import { isOverlapFault } from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import {
   type ShrinkCandidate,
   shrinkSchedule,
-} from '../../../app/simulation/sweep/shrink-failing-schedule.ts'
+} from '../../../app/simulation/judging/sweep/shrink-failing-schedule.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'

@@ -16,9 +16,9 @@ import {
   type RunProblem,
   type RunSpec,
 } from '../../../app/model/protocol/run-types.ts'
-import type { FinishedRunOutcome } from '../../../app/simulation/runtime/run-outcome.ts'
-import type { RunSession } from '../../../app/simulation/runtime/run-session.ts'
-import { createAbortedRaceTests } from '../../../app/simulation/sweep/race-candidates.ts'
+import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
+import { createAbortedRaceTests } from '../../../app/simulation/judging/sweep/race-candidates.ts'
+import type { RunSession } from '../../../app/simulation/session/run-session.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
 import { getRunAbortProblem, prepareSchedule, runSweepSchedule } from './run-schedule.ts'

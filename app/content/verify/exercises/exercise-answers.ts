@@ -7,7 +7,7 @@ import type { Edit } from '../../../model/sdk/orrery.d.ts'
 import {
   buildAnswerCode,
   resolveStartingCode,
-} from '../../../simulation/exercise/exercise-files.ts'
+} from '../../../simulation/judging/exercise/exercise-files.ts'
 import type { Finding, VerificationSubject } from '../verification-part.ts'
 
 export interface Answer {

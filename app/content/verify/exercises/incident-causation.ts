@@ -2,8 +2,8 @@
 
 import { getSystemFolder } from '../../../model/lab/exercise-systems.ts'
 import type { LabFiles } from '../../../model/protocol/run-types.ts'
-import { applyExerciseEdits } from '../../../simulation/exercise/apply-edits.ts'
-import { mainTrialName } from '../../../simulation/exercise/plan-grading-runs.ts'
+import { applyExerciseEdits } from '../../../simulation/judging/exercise/apply-edits.ts'
+import { mainTrialName } from '../../../simulation/judging/exercise/plan-grading-runs.ts'
 import type { Finding, VerificationContext } from '../verification-part.ts'
 import {
   createExerciseFinding,

@@ -9,9 +9,9 @@ import {
 import type { RunLimits } from '../../../model/protocol/run-limits.ts'
 import { groupBy } from '../../../model/trace/collections.ts'
 import { pluralize } from '../../../model/trace/text/format-value.ts'
-import { isWarmUp } from '../../../simulation/exercise/plan-grading-runs.ts'
-import { mergeRaceSummaries } from '../../../simulation/sweep/race-candidates.ts'
-import { sampleEvenlyFromGroups } from '../../../simulation/sweep/sampling.ts'
+import { isWarmUp } from '../../../simulation/judging/exercise/plan-grading-runs.ts'
+import { mergeRaceSummaries } from '../../../simulation/judging/sweep/race-candidates.ts'
+import { sampleEvenlyFromGroups } from '../../../simulation/judging/sweep/sampling.ts'
 import {
   createSkippedResult,
   type Finding,

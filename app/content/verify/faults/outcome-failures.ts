@@ -2,7 +2,7 @@
 import type { VerificationFailure } from '../../../model/protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { Check } from '../../../model/sdk/orrery.d.ts'
-import type { FinishedRunOutcome } from '../../../simulation/runtime/run-outcome.ts'
+import type { FinishedRunOutcome } from '../../../simulation/judging/run-outcome.ts'
 
 /** An `always` or `eventually` check without a role counts as an invariant. */
 export const isInvariant = ({ kind, role }: Pick<Check, 'kind' | 'role'>): boolean =>

@@ -2,7 +2,7 @@
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
 import { groupBy } from '../../../model/trace/collections.ts'
 import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
-import { sweepCrashRestartDelayMs } from '../../../simulation/sweep/crash-points.ts'
+import { sweepCrashRestartDelayMs } from '../../../simulation/judging/sweep/crash-points.ts'
 import type { ProfiledLink, RunProfile } from './run-profile.ts'
 
 /** The period in which a fault affects the system. */

@@ -5,7 +5,7 @@ import { groupBy } from '../../../model/trace/collections.ts'
 import { getUniqueFaultTargetName } from '../../../model/trace/fault-target-names.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
 import { pluralize } from '../../../model/trace/text/format-value.ts'
-import { listCallViews } from '../../../simulation/runtime/checks/call-views.ts'
+import { listCallViews } from '../../../simulation/judging/checks/call-views.ts'
 import type { Outage, PlannedFault } from './plan-faults.ts'
 
 export interface ClientRequest {

@@ -8,7 +8,7 @@ import {
   defaultRaceCandidates,
   isOverlapFault,
   selectRaceCandidates,
-} from '../../../simulation/sweep/race-candidates.ts'
+} from '../../../simulation/judging/sweep/race-candidates.ts'
 import type { VerificationContext } from '../verification-part.ts'
 
 interface RaceVerification {

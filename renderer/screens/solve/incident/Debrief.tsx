@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { PublishedOutage } from '../../../../app/model/sdk/orrery.d.ts'
-import { diffFiles } from '../../../../app/simulation/exercise/solution-diff.ts'
+import { diffFiles } from '../../../../app/simulation/judging/exercise/solution-diff.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { useStore } from '../../../create-store.ts'

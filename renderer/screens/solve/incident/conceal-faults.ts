@@ -5,7 +5,7 @@ import {
   storyFaultKinds,
 } from '../../../../app/model/protocol/story-types.ts'
 import type { Fault } from '../../../../app/model/sdk/orrery.d.ts'
-import type { ExerciseReport } from '../../../../app/simulation/exercise/exercise-report.ts'
+import type { ExerciseReport } from '../../../../app/simulation/judging/exercise/exercise-report.ts'
 
 /** The platform reports each process that starts or ends, and a receiver sees a duplicate. */
 const visibleKinds: readonly Fault['kind'][] = ['crash', 'restart', 'start', 'stop', 'duplicate']

@@ -1,0 +1,30 @@
+/** Decides what a missing PostgreSQL server means for the pass of an exercise. */
+import type { RaceTestSummary } from '../../../model/protocol/race-types.ts'
+import type { LabFiles } from '../../../model/protocol/run-types.ts'
+import type { Exercise } from '../../../model/sdk/orrery.d.ts'
+
+const optionalRaces: RaceTestSummary['untested'] = {
+  reason: 'no-server',
+  message:
+    'Races between transactions were not tested, because no PostgreSQL server was found. ' +
+    'This exercise does not depend on them.',
+  isOptional: true,
+}
+
+function needsRaceTests(exercise: Exercise, lab: LabFiles): boolean {
+  if (exercise.needsRaceTests !== undefined) return exercise.needsRaceTests
+  // An archived revision or a lab in the user's folder can be older than this option.
+  if (lab.simulation !== undefined || lab.folder !== undefined) return true
+  return [...(exercise.checklist ?? []), ...(exercise.constraints ?? [])].some(
+    (item) => typeof item !== 'string' && item.trials?.includes('races'),
+  )
+}
+
+export function describeOmittedRaces(
+  summary: RaceTestSummary,
+  exercise: Exercise,
+  lab: LabFiles,
+): RaceTestSummary {
+  const isOptional = summary.untested?.reason === 'no-server' && !needsRaceTests(exercise, lab)
+  return isOptional ? { ...summary, untested: optionalRaces } : summary
+}

@@ -1,0 +1,249 @@
+/** Derives what the app and the command line say about a verdict. */
+
+import type {
+  ExerciseDescription,
+  ExerciseTargetMeasurement,
+  ExerciseVerdict,
+  FailedExerciseRun,
+  GradedTrial,
+} from '../../../model/protocol/exercise-types.ts'
+import type { LabDescription } from '../../../model/protocol/lab-description.ts'
+import type { Story } from '../../../model/protocol/story-types.ts'
+import type { Fault } from '../../../model/sdk/orrery.d.ts'
+import { containsInEitherWording } from '../../../model/trace/text/engine-messages.ts'
+import { inflectUnit } from '../../../model/trace/text/format-value.ts'
+import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
+import { isExerciseTargetReached } from './metric-targets.ts'
+
+export type RequirementState = 'met' | 'failed' | 'untested'
+
+export interface ReportedRequirement extends TaskRequirement {
+  readonly state: RequirementState
+  /** True if it is untested, although it held in a trial that passed before the failure. */
+  readonly hasHeldSoFar?: boolean
+}
+
+export interface ReportedTarget extends Omit<ExerciseTargetMeasurement, 'value'> {
+  readonly value: number | null
+  readonly state: RequirementState
+}
+
+/** Faults that differ only in the message that they affect are reported once, with their number. */
+export interface InjectedFault {
+  readonly fault: Fault
+  readonly count: number
+}
+
+export interface ReportedFailure {
+  /** A sentence that states what did not hold, or null if the code did not run to its end. */
+  readonly requirement: string | null
+  readonly standardText?: TaskRequirement['standardText']
+  /** False if `requirement` is a check of the lab that the exercise does not list. */
+  readonly isListed: boolean
+  /** True if `requirement` has no verdict, because the answer has replaced a name that it reads. */
+  readonly isRenamed: boolean
+  /** An error that the code threw, which explains the failure better than a requirement does. */
+  readonly exception: {
+    readonly message: string
+    readonly file: string
+    readonly line: number
+  } | null
+  /** Null if the code did not run at all. */
+  readonly injected: {
+    readonly scenarioTitle: string
+    readonly faults: readonly InjectedFault[]
+    /** The parameters that differ from those of the scenario. */
+    readonly knobs: readonly {
+      readonly id: string
+      readonly alias?: string
+      readonly value: string
+    }[]
+  } | null
+  readonly observed: string
+  /** Null if the code did not run to its end. */
+  readonly story: Story | null
+  /** The trace row to show, or 0 for the end of the run. */
+  readonly event: number
+  /** Null if the failure concerns the whole run. */
+  readonly atMs: number | null
+  /** `atMs` is null if the line has an error. Otherwise, it is when the line ran. */
+  readonly location: {
+    readonly file: string
+    readonly line: number
+    readonly atMs: number | null
+  } | null
+}
+
+export interface ExerciseReport {
+  readonly checklist: readonly ReportedRequirement[]
+  readonly constraints: readonly ReportedRequirement[]
+  readonly targets: readonly ReportedTarget[]
+  readonly failure: ReportedFailure | null
+}
+
+type ReportedLab = Pick<LabDescription, 'checks' | 'scenarios' | 'knobs'>
+
+/** Without a verdict, every requirement is untested. */
+export function createExerciseReport(
+  lab: ReportedLab,
+  exercise: ExerciseDescription,
+  verdict: ExerciseVerdict | null,
+): ExerciseReport {
+  const task = getExerciseTask(exercise, lab)
+  const all = [...task.checklist, ...task.constraints]
+  const violated = verdict === null ? [] : findViolated(all, verdict)
+  const mark = (item: TaskRequirement): ReportedRequirement => {
+    if (violated.includes(item)) return { ...item, state: 'failed' }
+    const progress = verdict && judgeRequirement(item, all, verdict)
+    if (progress === 'met') return { ...item, state: 'met' }
+    return { ...item, state: 'untested', ...(progress === 'held' && { hasHeldSoFar: true }) }
+  }
+  return {
+    checklist: task.checklist.map(mark),
+    constraints: task.constraints.map(mark),
+    targets: reportTargets(exercise, verdict),
+    failure:
+      verdict === null || verdict.solved
+        ? null
+        : reportFailure(exercise.system ?? lab, verdict, all, violated[0]),
+  }
+}
+
+/** Such an item fails only if a witness names it by its ID or by the text of its message. */
+const mustBeNamed = ({ id, told }: TaskRequirement): boolean =>
+  id !== undefined || told !== undefined
+
+/** A requirement without `trials` covers the trials that no other one lists for the same check. */
+export function coversTrial(
+  item: TaskRequirement,
+  all: readonly TaskRequirement[],
+  check: string,
+  trial: string,
+): boolean {
+  if (!item.checks.includes(check)) return false
+  if (item.trials !== undefined) return item.trials.includes(trial)
+  const isClaimedBy = (other: TaskRequirement) =>
+    !mustBeNamed(other) && other.checks.includes(check) && other.trials?.includes(trial)
+  return mustBeNamed(item) || !all.some(isClaimedBy)
+}
+
+function findViolated(
+  all: readonly TaskRequirement[],
+  { failed, trials = [] }: ExerciseVerdict,
+): TaskRequirement[] {
+  const trial = trials.find(({ state }) => state === 'failed')
+  if (failed?.checkId === undefined || failed.isRenamed || trial === undefined) return []
+  const { checkId, because, requirements = [] } = failed
+  const candidates = all.filter((item) => coversTrial(item, all, checkId, trial.name))
+  const isTold = (text: string) => containsInEitherWording(because, text)
+  const named = candidates.filter(
+    ({ id, told }) => (id !== undefined && requirements.includes(id)) || told?.some(isTold),
+  )
+  return named.length > 0 ? named : candidates.filter((item) => !mustBeNamed(item))
+}
+
+/** A requirement is met if every trial that can test it has passed, and one has tested it. */
+function judgeRequirement(
+  item: TaskRequirement,
+  all: readonly TaskRequirement[],
+  { trials: logged = [], solved, races }: ExerciseVerdict,
+): 'met' | 'held' | 'untested' {
+  // The verdict lists the race tests as a trial only if they failed.
+  const state = solved && !races?.untested ? 'passed' : 'unfinished'
+  const raceTrial: GradedTrial = { name: 'races', state, checks: item.checks }
+  const trials = item.trials?.includes('races') ? [...logged, raceTrial] : logged
+  const listCovered = ({ name }: GradedTrial) =>
+    item.checks.filter((check) => coversTrial(item, all, check, name))
+  const relevant = trials.filter((trial) => listCovered(trial).length > 0)
+  const passed = relevant.filter((trial) => trial.state === 'passed')
+  if (!passed.some((trial) => listCovered(trial).some((check) => trial.checks.includes(check))))
+    return 'untested'
+  return passed.length === relevant.length ? 'met' : 'held'
+}
+
+/** After a failure, only the failing run is measured, and only if it is of the main trial. */
+function reportTargets(
+  { targets = [] }: ExerciseDescription,
+  verdict: ExerciseVerdict | null,
+): ReportedTarget[] {
+  const failedInMain = verdict?.trials?.[0]?.state === 'failed'
+  const measured = verdict?.solved ? verdict.measured : failedInMain && verdict.context?.measured
+  return targets.map((target) => {
+    const found = (measured || []).find(({ title }) => title === target.title)
+    if (found === undefined) return { ...target, value: null, state: 'untested' }
+    if (!isExerciseTargetReached(found)) return { ...found, state: 'failed' }
+    return { ...found, state: verdict?.solved ? 'met' : 'untested' }
+  })
+}
+
+const refersBack = ({ text }: TaskRequirement): boolean =>
+  /^This (also )?(holds|remains|applies)\b/.test(text)
+
+/**
+ * A requirement such as "This holds after a crash" makes sense only with the one before it. That
+ * one can be met, so it becomes the subject of the sentence instead of a second statement.
+ */
+function quoteRequirement(all: readonly TaskRequirement[], item: TaskRequirement): string {
+  const earlier = refersBack(item) ? all.slice(0, all.indexOf(item)) : []
+  const antecedent = earlier.findLast((other) => !refersBack(other))
+  if (antecedent === undefined) return item.text
+  return `“${antecedent.text.replace(/\.$/, '')}”${item.text.slice('This'.length)}`
+}
+
+function reportFailure(
+  lab: ReportedLab,
+  { failed, error, context }: ExerciseVerdict,
+  all: readonly TaskRequirement[],
+  violated: TaskRequirement | undefined,
+): ReportedFailure {
+  // An uncaught error explains a failure better than the last call does.
+  const { file, line, message: problem = '' } = error ?? failed?.problem ?? context?.caught ?? {}
+  const errorLocation = file !== undefined && line ? { file, line, atMs: null } : null
+  const isThrown =
+    errorLocation !== null && (error === null || ['boot', 'database'].includes(error.code))
+  const because = capitalize(failed?.because ?? '')
+  const message = error?.message ?? (/^[^\n]*\w$/.test(because) ? `${because}.` : because)
+  const uncaught = error === null && !isThrown ? failed?.problem?.message : undefined
+  const cause = uncaught === undefined || message.includes(uncaught.split(' (')[0]!) ? '' : uncaught
+  return {
+    requirement: violated
+      ? quoteRequirement(all, violated)
+      : failed?.check
+        ? toSentence(failed.check)
+        : null,
+    ...(violated?.standardText && { standardText: violated.standardText }),
+    isListed: violated !== undefined,
+    isRenamed: failed?.isRenamed === true,
+    exception: isThrown ? { ...errorLocation, message: problem } : null,
+    injected: failed && describeInjection(lab, failed, context?.faults ?? failed.faults),
+    observed: cause === '' ? message : `${message}\n\n${cause}`,
+    event: context?.event ?? failed?.event ?? 0,
+    story: failed?.isRenamed ? null : (context?.story ?? null),
+    atMs: context?.atMs ?? null,
+    location: errorLocation ?? context?.location ?? null,
+  }
+}
+
+function describeInjection(
+  lab: ReportedLab,
+  failed: FailedExerciseRun,
+  faults: readonly Fault[],
+): ReportedFailure['injected'] {
+  const scenario = lab.scenarios.find(({ id }) => id === failed.scenario)
+  const knobs = lab.knobs.flatMap(({ id, alias, unit, default: fallback }) => {
+    const value = failed.knobs[id]
+    if (value === undefined || value === (scenario?.knobs[id] ?? fallback)) return []
+    return {
+      id,
+      ...(alias && { alias }),
+      value: `${value} ${unit === '1/s' ? 'per second' : inflectUnit(Number(value), unit)}`.trim(),
+    }
+  })
+  const groups = new Map<string, InjectedFault>()
+  for (const fault of faults) {
+    const key = JSON.stringify('from' in fault ? { ...fault, nth: 0 } : fault)
+    const group = groups.get(key) ?? { fault, count: 0 }
+    groups.set(key, { ...group, count: 'from' in fault ? group.count + 1 : 1 })
+  }
+  return { scenarioTitle: scenario?.title ?? failed.scenario, faults: [...groups.values()], knobs }
+}

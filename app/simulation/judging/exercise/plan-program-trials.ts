@@ -1,0 +1,97 @@
+/**
+ * Plans the runs that an outside program must pass. Each takes real time, so there is one seed of
+ * each trial, and four crashes take the place of the crash points and the default faults.
+ */
+import { getCheckId } from '../../../model/lab/check-ids.ts'
+import type { ProgramPlan, ProgramTrial } from '../../../model/protocol/program-types.ts'
+import type { Check, Exercise, Fault, LabSpec } from '../../../model/sdk/orrery.d.ts'
+import { databaseTargetPrefix } from '../../../model/trace/fault-target-names.ts'
+import { getChecksSuspendedByExercise, isInvariant } from './find-grading-failure.ts'
+import {
+  isSingleRunExercise,
+  listDefaultFaultKinds,
+  type PlannedGradingTrial,
+  planDeclaredRaces,
+  planGradingTrials,
+  planOtherScenarios,
+  raceTrialName,
+} from './plan-grading-runs.ts'
+
+/**
+ * A crash after one of these commits falls between two related writes that commit separately. A
+ * crash before one loses a write for which the program has already responded or acknowledged.
+ */
+const crashedCommits = [1, 2]
+const crashSides = ['after', 'before'] as const
+const restartAfterMs = 150
+/** A transaction stays open for this long, so that a simultaneous request overlaps with it. */
+const commitDelayMs = 40
+
+interface ExerciseContext {
+  readonly spec: LabSpec
+  readonly checks: readonly Check[]
+  readonly exercises: readonly Exercise[]
+}
+
+function toProgramTrial(trial: PlannedGradingTrial, isDeclared: boolean): ProgramTrial {
+  const { name, scenario, seed, knobs, faults } = trial
+  const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: false }
+  return { name, ...settings, isDeclared, invariantsOnly: false }
+}
+
+function planCrashes(base: PlannedGradingTrial, name: string, target: string): ProgramTrial[] {
+  return crashSides.flatMap((side) =>
+    crashedCommits.map((nth) => ({
+      ...toProgramTrial(base, false),
+      name,
+      faults: [{ kind: 'crash', target, when: { side, point: 'commit', nth }, restartAfterMs }],
+      withoutScenarioFaults: true,
+      invariantsOnly: true,
+    })),
+  )
+}
+
+function listTrials(spec: LabSpec, exercise: Exercise, service: string): ProgramTrial[] {
+  const all = planGradingTrials(spec, exercise)
+  const hasDatabase = Boolean(spec.services[service]?.database)
+  const overlap: Fault = { kind: 'overlap', target: databaseTargetPrefix + service, commitDelayMs }
+  const declared = all
+    .filter(({ crashPoints }) => !crashPoints)
+    .map((trial, index) => {
+      const hasCrash = trial.faults.some(({ kind }) => kind === 'crash')
+      const testsRaces = hasDatabase && exercise.needsRaceTests && index > 0 && !hasCrash
+      return testsRaces ? { ...trial, faults: [...trial.faults, overlap] } : trial
+    })
+  const sweep = all.find(({ crashPoints }) => crashPoints)
+  const hasCrashes = sweep !== undefined || listDefaultFaultKinds(exercise).includes('crash')
+  return [
+    ...declared.map((trial) => toProgramTrial(trial, true)),
+    ...planDeclaredRaces(spec, exercise).map((settings) => {
+      return { name: raceTrialName, ...settings, isDeclared: true, invariantsOnly: false }
+    }),
+    ...planOtherScenarios(spec, exercise).map((trial) => toProgramTrial(trial, false)),
+    ...(hasCrashes && hasDatabase
+      ? planCrashes(sweep ?? all[0]!, sweep?.name ?? 'crash', service)
+      : []),
+  ]
+}
+
+export function planProgramTrials(
+  { spec, checks, exercises }: ExerciseContext,
+  exercise: Exercise | undefined,
+  service: string,
+): ProgramPlan {
+  const suspended = exercise ? getChecksSuspendedByExercise(exercises, exercise) : new Set()
+  const labChecks = exercise && isSingleRunExercise(exercise) ? [] : checks
+  return {
+    ownCheck: exercise && getCheckId(exercise.check),
+    trials: exercise ? listTrials(spec, exercise, service) : [],
+    checks: [...(exercise ? [exercise.check] : []), ...labChecks].map((check) => ({
+      id: getCheckId(check),
+      isInvariant: isInvariant(check),
+      isSuspended: suspended.has(check.name) || suspended.has(getCheckId(check)),
+      scenarios: check.scenarios,
+    })),
+    limitsFailedRequests: exercise?.skip?.failedRequests === undefined,
+  }
+}

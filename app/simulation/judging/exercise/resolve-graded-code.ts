@@ -1,0 +1,48 @@
+/** Determines the code that grading runs for a submission. */
+import { expandSharedServiceFiles, type LabFileMap } from '../../../model/lab/lab-files.ts'
+import type { ExerciseSubmission } from '../../../model/protocol/exercise-types.ts'
+import type { RunProblem } from '../../../model/protocol/run-types.ts'
+import type { Exercise } from '../../../model/sdk/orrery.d.ts'
+import {
+  buildAnswerCode,
+  findReadOnlyViolation,
+  getExerciseVariant,
+  resolveStartingCode,
+} from './exercise-files.ts'
+import { resolveExerciseEdits } from './exercise-folder.ts'
+
+/** Both sets of files override those of the variant. */
+export interface GradedCode {
+  readonly variant: string
+  readonly answer: LabFileMap
+  /** The reference solution, or null if the exercise does not compare answers with it. */
+  readonly reference: LabFileMap | null
+}
+
+/** Returns a problem if the submission changes a read-only file or if the exercise is invalid. */
+export function resolveGradedCode(
+  { lab, code, variant: requestedVariant }: ExerciseSubmission,
+  exercise: Exercise,
+): GradedCode | RunProblem {
+  const variant = getExerciseVariant(lab.files, exercise)
+  if (exercise.editable === undefined) {
+    return { variant: requestedVariant ?? variant, answer: code, reference: null }
+  }
+  try {
+    const { start, solution } = resolveExerciseEdits(lab.files, exercise)
+    const fileSpec = { ...exercise, start }
+    const { files, overrides } = resolveStartingCode(lab.files, fileSpec)
+    const reference = buildAnswerCode(lab.files, fileSpec, solution)
+    const mistake = findReadOnlyViolation(exercise, files, reference)
+    if (mistake !== null) {
+      throw new Error(
+        `The solution of the exercise '${exercise.id}' changes ${mistake.file}, which is not editable.`,
+      )
+    }
+    const answer = { ...overrides, ...expandSharedServiceFiles(code) }
+    return findReadOnlyViolation(exercise, files, code) ?? { variant, answer, reference }
+  } catch (error) {
+    const file = `${lab.id}/exercises.ts`
+    return { code: 'lab', message: `${file}: ${(error as Error).message}`, file }
+  }
+}

@@ -1,0 +1,52 @@
+import type { ReplacedName } from '../../model/lab/replaced-names.ts'
+import type { ExerciseTargetMeasurement } from '../../model/protocol/exercise-types.ts'
+import type { LiveResult } from '../../model/protocol/live-types.ts'
+import type { TransactionOverlap } from '../../model/protocol/race-types.ts'
+import type {
+  CheckResult,
+  MetricTotal,
+  RunActivity,
+  RunProblem,
+  RunWarning,
+} from '../../model/protocol/run-types.ts'
+import type { InputResult } from '../../model/protocol/user-inputs.ts'
+import type { Fault, UserInput } from '../../model/sdk/orrery.d.ts'
+import type { MetricSeries } from '../../model/trace/format.ts'
+import type { CheckQueryExecutor } from './checks/sql-check.ts'
+import type { RequestTally } from './exercise/failed-requests.ts'
+
+/** Options for evaluating the checks of a finished run. */
+export interface RunEvaluationOptions {
+  /** The ID of an exercise whose check is also evaluated. */
+  readonly exercise?: string | undefined
+  /** Executes the queries of SQL checks. */
+  readonly executeQuery?: CheckQueryExecutor | undefined
+  /** Called before each check is evaluated. */
+  readonly onActivity?: (what: RunActivity) => void
+}
+
+/** The results of a finished run. */
+export interface FinishedRunOutcome {
+  readonly events: number
+  readonly virtualMs: number
+  readonly checks: readonly CheckResult[]
+  readonly metrics: Readonly<Record<string, MetricTotal>>
+  readonly series: readonly MetricSeries[]
+  readonly truncated: boolean
+  readonly error: RunProblem | null
+  readonly uncaught: readonly RunProblem[]
+  /** The faults that were not triggered. */
+  readonly idleFaults: readonly Fault[]
+  readonly remarks: readonly RunWarning[]
+  /** The embedded databases in which transactions could have overlapped. */
+  readonly overlaps?: readonly TransactionOverlap[]
+  /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
+  readonly measured?: readonly ExerciseTargetMeasurement[]
+  /** Present if the run finished and the graded exercise declares `editable`. */
+  readonly requests?: RequestTally
+  readonly live?: LiveResult
+  readonly inputs?: readonly InputResult[]
+  /** The inputs that repeat another request, according to the lab's rules. */
+  readonly repeatedInputs?: readonly UserInput[]
+  readonly renames?: readonly ReplacedName[]
+}

@@ -1,0 +1,129 @@
+/** One edge of a CDN, which serves the objects of its origin from a cache. */
+
+import {
+  type HttpRequestMessage,
+  httpHandlerMethod,
+} from '../../../model/trace/http-message-payloads.ts'
+import type { RpcCall } from '../../engine/instances/instance.ts'
+import { scheduleSleep } from '../../engine/instances/timers.ts'
+import type { ComponentConfig } from './component-config.ts'
+import type { ComponentHost, ComponentSteps } from './component-host.ts'
+import {
+  createTextResponse,
+  defaultTimeoutMs,
+  parseObjectPath,
+  type StoredObject,
+  transferBytes,
+} from './objects.ts'
+import { answerRead, warnAboutIgnoredHeaders } from './request-headers.ts'
+
+/** The answer of the origin for one key. */
+interface EdgeEntry {
+  /** The requests that wait for the origin, or null after it has answered. */
+  waiters: RpcCall[] | null
+  outcome: StoredObject | Error | null
+  fetchedUs: number
+  expiresUs: number
+}
+
+/** Returns the time for which a shared cache can keep an object. */
+function getTtlMs({ cacheControl = '' }: StoredObject, defaultMs: number): number {
+  if (/\b(no-store|no-cache|private)\b/i.test(cacheControl)) return 0
+  const age = /\bs-maxage=(\d+)/i.exec(cacheControl) ?? /\bmax-age=(\d+)/i.exec(cacheControl)
+  return age === null ? defaultMs : Number(age[1]) * 1000
+}
+
+function warnAboutRequest(host: ComponentHost, request: HttpRequestMessage): void {
+  warnAboutIgnoredHeaders(host, request)
+  if (request.path.includes('?')) {
+    host.warn(
+      'The simulated CDN ignores the query string, but many CDNs include it in the cache key. To publish a new version, put the version in the key of the object.',
+    )
+  }
+  const { sim, instance } = host
+  const { place } = sim.recorder.lanes[sim.currentCall!.fromLane]!
+  if (place && place !== instance.replica.region && instance.service.regions.includes(place)) {
+    host.warn(
+      'A request went to an edge in another region, because the simulation selects edges round robin. A real CDN selects a nearby edge. To model that, declare one CDN for each region.',
+    )
+  }
+}
+
+export function startCdn(host: ComponentHost, config: ComponentConfig<'cdn'>): void {
+  const { sim, instance } = host
+  const entries = new Map<string, EdgeEntry>()
+
+  /** A purge removes a pending entry too, so its object is served once and is not kept. */
+  function* fetchFromOrigin(key: string): ComponentSteps<EdgeEntry> {
+    const entry: EdgeEntry = { waiters: [], outcome: null, fetchedUs: 0, expiresUs: 0 }
+    const previous = entries.get(key)
+    entries.set(key, entry)
+    try {
+      const object = yield host.call(config.origin, 'GetObject', key, {
+        timeoutMs: defaultTimeoutMs,
+      })
+      entry.outcome = object as StoredObject | null
+      if (entry.outcome !== null) {
+        entry.expiresUs = sim.now + getTtlMs(entry.outcome, config.ttlMs) * 1000
+        const [directive] = /\bstale-[a-z-]+/i.exec(entry.outcome.cacheControl ?? '') ?? []
+        if (directive !== undefined) {
+          host.warn(
+            `The simulated CDN ignores ${directive} and never serves an expired object. A real CDN may do so. Remove the directive if stale responses are not acceptable.`,
+          )
+        }
+        if (previous?.outcome === null && sim.now < previous.fetchedUs + config.ttlMs * 1000) {
+          host.warn(
+            `The CDN served '${key}' shortly after it answered 404 for that key. Many real CDNs cache a 404 and would repeat it. Purge the key after the upload, or publish its URL only then.`,
+            'cached 404',
+          )
+        }
+      }
+    } catch (error) {
+      entry.outcome = error as Error
+    }
+    entry.fetchedUs = sim.now
+    const { request } = sim
+    for (const waiter of entry.waiters!) {
+      sim.request = waiter.request
+      scheduleSleep(sim, instance, 0, 0, waiter)
+    }
+    sim.request = request
+    entry.waiters = null
+    return entry
+  }
+
+  host.handle(httpHandlerMethod, function* (request: HttpRequestMessage) {
+    const { method, path } = request
+    if (config.requestMs > 0) yield host.work(config.requestMs)
+    if (method !== 'GET' && method !== 'HEAD') {
+      host.warn(
+        `The simulated CDN refuses ${method} requests. Upload to the object store, and purge with the CDN's client.`,
+      )
+      return createTextResponse(405, 'A CDN accepts only GET and HEAD. Upload to the object store.')
+    }
+    warnAboutRequest(host, request)
+    const key = parseObjectPath(path)
+    if (key === null) return createTextResponse(400, 'The path is not a valid key.')
+    let entry = entries.get(key)
+    const isHit = entry !== undefined && sim.now < entry.expiresUs
+    sim.metrics.count(`${instance.service.name}.${isHit ? 'hits' : 'misses'}`, 1)
+    if (entry?.waiters) yield entry.waiters.push(sim.currentCall!)
+    else if (!isHit) entry = yield* fetchFromOrigin(key)
+    const { outcome, fetchedUs } = entry!
+    if (outcome === null) return createTextResponse(404, `The object '${key}' does not exist.`)
+    if (outcome instanceof Error) {
+      return createTextResponse(502, `The origin did not respond: ${outcome.message}`)
+    }
+    const response = answerRead(request, outcome)
+    response.headers['x-cache'] = isHit ? 'HIT' : 'MISS'
+    response.headers.age = String(Math.floor((sim.now - fetchedUs) / 1e6))
+    const hasBody = method === 'GET' && response.status === 200
+    yield* transferBytes(host, config, hasBody ? outcome.sizeBytes : 0)
+    return response
+  })
+  host.handle('Purge', function* ({ key, prefix }: { key?: string; prefix?: string }) {
+    if (config.requestMs > 0) yield host.work(config.requestMs)
+    if (prefix === undefined) entries.delete(key!)
+    else for (const cached of entries.keys()) if (cached.startsWith(prefix)) entries.delete(cached)
+  })
+}

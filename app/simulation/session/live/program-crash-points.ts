@@ -1,0 +1,42 @@
+/**
+ * Decides which statements of an outside program are crash points. Drivers add queries of their
+ * own, and they differ in when they send COMMIT, so only statements that change rows count. A
+ * fault such as "after the third commit" then means the same for every driver.
+ */
+
+import type { CrashPointSelector } from '../../platform/modules/pg/driver-session.ts'
+import { tokenizeSqlStatements } from '../../postgres/sql/tokenizer.ts'
+import type { ProgramProcess } from './program-service.ts'
+
+const writeCommands = ['insert', 'update', 'delete', 'merge']
+
+function isWrite(sql: string): boolean {
+  const [[command = '', ...rest] = []] = tokenizeSqlStatements(sql)
+  if (command !== 'with') return writeCommands.includes(command)
+  // FOR UPDATE and FOR NO KEY UPDATE only lock rows.
+  return rest.some(
+    (token, index) => writeCommands.includes(token) && !/^(for|key)$/.test(rest[index - 1] ?? ''),
+  )
+}
+
+export function createProgramCrashPoints({
+  instance,
+  activity,
+}: ProgramProcess): CrashPointSelector {
+  let hasChangedRows = false
+  return {
+    select(control, sql, isInTransaction) {
+      if (control === 'begin') hasChangedRows = false
+      if (!instance.ready) return []
+      if (control === 'commit') return hasChangedRows ? ['commit'] : []
+      // Before the first request or message, a write is usually a poll that finds nothing.
+      if (control !== 'none' || !activity.hasReceivedWork || !isWrite(sql)) return []
+      return isInTransaction ? ['query'] : ['query', 'commit']
+    },
+    onResult(sql, tag) {
+      if (tag.endsWith(' 0') || !isWrite(sql)) return
+      hasChangedRows = true
+      activity.noteWork()
+    },
+  }
+}

@@ -1,0 +1,256 @@
+/**
+ * Stands in for a service whose code is an outside program. Each start of an instance is one
+ * process, whose connections and requests belong to that instance. The instance crashes here before
+ * its process is killed, so nothing that the process sends in between has an effect.
+ */
+import { stringifyLosslessJson } from '../../../analysis/formats/lossless-json.ts'
+import type { ProcessCommand } from '../../../model/protocol/program-types.ts'
+import type { ProgramInput } from '../../../model/sdk/orrery.d.ts'
+import {
+  findHttpResponse,
+  formatHttpStatus,
+  type HttpRequestMessage,
+  type HttpResponseMessage,
+  httpHandlerMethod,
+  httpProtocol,
+  isHttpRequest,
+} from '../../../model/trace/http-message-payloads.ts'
+import { getTableOwnerName } from '../../engine/database-interface.ts'
+import { crashInstance } from '../../engine/faults/crash.ts'
+import type { RpcCall, ServiceInstance } from '../../engine/instances/instance.ts'
+import { findHttpCall } from '../../engine/rpc/client-disconnect.ts'
+import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
+import type { Simulation } from '../../engine/simulation.ts'
+import { AbortController } from '../../platform/globals/abort.ts'
+import { getRouteNamer } from '../../platform/sdk/fetch.ts'
+import { type CallFunction, createRpcBindings } from '../../platform/sdk/rpc.ts'
+import type { HandleFunction } from '../../platform/sdk/serve.ts'
+import { findTargetService } from '../inputs/input-context.ts'
+import { ProgramActivity } from './program-activity.ts'
+
+type Input<Kind extends ProgramInput['kind']> = Extract<ProgramInput, { kind: Kind }>
+
+/** A request that a process has received and not answered. */
+interface OpenRequest {
+  readonly caller: object
+  readonly span: number
+  readonly request: number
+  readonly signature: string
+  /** Is null if the client is known to have stopped waiting, as for a delayed request. */
+  awaitedCall: RpcCall | null
+  respond(response: object): void
+}
+
+export interface ProgramProcess {
+  readonly id: number
+  readonly instance: ServiceInstance
+  readonly activity: ProgramActivity
+  /** Runs a task at once, or else when the instance resumes from a pause. */
+  run(task: () => void): void
+}
+
+interface StandIn extends ProgramProcess {
+  readonly call: CallFunction
+  readonly requests: Map<number, OpenRequest>
+  readonly calls: Map<number, AbortController>
+  becomeReady(): void
+}
+
+export class ProgramService {
+  readonly activity: ProgramActivity
+  readonly #sim: Simulation
+  readonly #handlers: readonly string[]
+  readonly #processes: StandIn[] = []
+  /** The processes that the parent has not been told to kill. */
+  readonly #running = new Set<StandIn>()
+  readonly #commands: ProcessCommand[] = []
+  #lastRequest = 0
+
+  constructor(sim: Simulation, handlers: readonly string[]) {
+    this.#handlers = handlers
+    this.#sim = sim
+    this.activity = new ProgramActivity(sim)
+  }
+
+  get hasCommands(): boolean {
+    return this.#commands.length > 0 || [...this.#running].some(({ instance }) => !instance.alive)
+  }
+
+  takeCommands(): ProcessCommand[] {
+    const ended = [...this.#running].filter(({ instance }) => !instance.alive)
+    for (const process of ended) this.#running.delete(process)
+    const kills = ended.map(({ id }): ProcessCommand => ({ kind: 'kill', process: id }))
+    return [...this.#commands.splice(0), ...kills]
+  }
+
+  /** Returns undefined if the process has crashed. */
+  find(id: number): ProgramProcess | undefined {
+    const process = this.#processes[id - 1]
+    return process?.instance.alive ? process : undefined
+  }
+
+  /** Replaces the top-level code of an instance. It finishes when the process is ready. */
+  boot(instance: ServiceInstance, knobs: Readonly<Record<string, number | string>>): Promise<void> {
+    const sim = this.#sim
+    const { $call, $handle } = createRpcBindings(sim, instance)
+    const process: StandIn = {
+      id: this.#processes.length + 1,
+      instance,
+      activity: this.activity,
+      call: $call as CallFunction,
+      requests: new Map(),
+      calls: new Map(),
+      becomeReady() {},
+      run(task) {
+        if (!instance.paused) task()
+        else sim.scheduler.add(sim.now, ScheduledActionCode.callback, instance, task, null, 0, 0)
+      },
+    }
+    instance.service.takesWholeBodies = true
+    this.#processes.push(process)
+    this.#running.add(process)
+    this.activity.noteStart(instance)
+    const handle = $handle as HandleFunction
+    handle(0, httpHandlerMethod, (message, caller) => this.#forward(process, message, caller!))
+    for (const name of this.#handlers)
+      handle(0, name, (payload, caller) => this.#forwardCall(process, name, payload, caller!))
+    instance.onClientDisconnect = () => this.#noteTimeouts(process)
+    const { env = {}, database } = instance.service
+    this.#commands.push({
+      kind: 'start',
+      process: process.id,
+      instance: instance.name,
+      database: database === null ? undefined : getTableOwnerName(instance),
+      env,
+      knobs,
+    })
+    return new Promise((resolve) => {
+      process.becomeReady = resolve
+    })
+  }
+
+  /** As in any live run, a handler of the SDK is `POST /NAME` with JSON. */
+  #forwardCall(process: StandIn, name: string, payload: unknown, caller: object): Promise<unknown> {
+    const message: HttpRequestMessage = {
+      protocol: httpProtocol,
+      method: 'POST',
+      path: `/${encodeURIComponent(name)}`,
+      headers: { 'content-type': 'application/json' },
+      body: stringifyLosslessJson(payload ?? null),
+    }
+    const readResult = ({ status, body }: HttpResponseMessage): unknown => {
+      if (status >= 200 && status < 300) return parseJson(body)
+      throw new Error(`${formatHttpStatus(status)} ${body ?? ''}`.trim())
+    }
+    return this.#sim.nativeThen.call(this.#forward(process, message, caller), readResult)
+  }
+
+  #forward(process: StandIn, message: unknown, caller: object): Promise<object> {
+    if (!isHttpRequest(message)) throw new TypeError('The program accepts only HTTP requests.')
+    const { span, request } = this.#sim
+    const call = ++this.#lastRequest
+    this.activity.noteReceivedWork()
+    const copy = JSON.parse(JSON.stringify(message))
+    this.#commands.push({ kind: 'request', process: process.id, call, message: copy })
+    const signature = JSON.stringify([message.method, message.path, message.body])
+    const awaitedCall = findAwaitedCall(process.instance, span)
+    const open = { caller, span, request, signature, awaitedCall }
+    return new Promise((respond) => process.requests.set(call, { ...open, respond }))
+  }
+
+  /** A request still reaches the program after its timeout, as it would through a proxy. */
+  #noteTimeouts({ requests }: StandIn): void {
+    for (const open of requests.values()) {
+      if (!open.awaitedCall?.settled) continue
+      this.activity.noteTimeout(open.signature, open.awaitedCall.from !== null)
+      open.awaitedCall = null
+    }
+  }
+
+  /** `respond` receives the outcome of a call that the process makes. */
+  apply(input: ProgramInput, respond: (outcome: object) => void): void {
+    const process = this.find(input.process) as StandIn | undefined
+    process?.run(() => {
+      const sim = this.#sim
+      sim.enter(process.instance, 0, 0)
+      switch (input.kind) {
+        case 'ready':
+          this.activity.noteProgress()
+          return process.becomeReady()
+        case 'exit':
+          return crashInstance(sim, process.instance, input.reason, -1)
+        case 'reply':
+          return this.#reply(process, input)
+        case 'call':
+          return this.#call(process, input, respond)
+        case 'abort':
+          // A program usually closes its connection because of a timeout.
+          return process.calls.get(input.call)?.abort({ name: 'TimeoutError' })
+      }
+    })
+  }
+
+  #reply(process: StandIn, { call, response }: Input<'reply'>): void {
+    const { instance, requests } = process
+    const open = requests.get(call)
+    if (open === undefined) return
+    this.#noteTimeouts(process)
+    if (open.awaitedCall !== null) this.activity.noteTimelyResponse(open.signature)
+    requests.delete(call)
+    this.#sim.enter(instance, open.span, open.request)
+    if (response !== undefined) {
+      this.activity.noteWork()
+      open.respond({ protocol: httpProtocol, ...response })
+    } else if (findHttpCall(instance, open.caller) !== null)
+      this.#sim.processes.closeHttpRequest(instance, open.caller)
+    else open.respond({ protocol: httpProtocol, status: 502, headers: {} })
+  }
+
+  #call(process: StandIn, input: Input<'call'>, respond: (outcome: object) => void): void {
+    const { instance, calls } = process
+    const { to, call, request } = input
+    const service = findTargetService(this.#sim, to)
+    const { method, path } = request
+    const handler = path.slice(1)
+    const isSdkCall =
+      method === 'POST' && service.allReplicas.some((it) => it.instance.handlers.has(handler))
+    const name = isSdkCall ? handler : getRouteNamer(service).getName(method, path.split('?')[0]!)
+    const message = { protocol: httpProtocol, ...request } as HttpRequestMessage
+    const payload = isSdkCall ? parseJson(request.body) : message
+    const controller = new AbortController()
+    const finish = (outcome: object): void => {
+      calls.delete(call)
+      this.activity.endWait(controller)
+      respond(outcome)
+    }
+    const onResult = (value: unknown): void => {
+      this.activity.noteNewConnection(instance, `http://${to}`)
+      finish(isSdkCall ? { status: 'ok', body: JSON.stringify(value) } : (value as object))
+    }
+    const onFailure = (error: { code?: string; message?: string; cause?: Error }): void => {
+      const { code, cause = error } = error
+      this.activity.noteLostConnection(instance, `http://${to}`)
+      finish(findHttpResponse(cause) ?? { status: code, body: cause.message })
+    }
+    calls.set(call, controller)
+    this.activity.noteWork()
+    this.activity.beginWait(controller, instance, true)
+    const response = process.call(0, to, name, payload, { signal: controller.signal })
+    this.#sim.nativeThen.call(response as Promise<unknown>, onResult, onFailure)
+  }
+}
+
+function findAwaitedCall(instance: ServiceInstance, span: number): RpcCall | null {
+  let call = instance.calls
+  while (call !== null && call.span !== span) call = call.next
+  return call?.settled ? null : call
+}
+
+/** Invalid JSON stays text, which its receiver can report. */
+function parseJson(text: string | undefined): unknown {
+  try {
+    return text === undefined ? undefined : JSON.parse(text)
+  } catch {
+    return text
+  }
+}
