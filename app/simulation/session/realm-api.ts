@@ -410,9 +410,7 @@ export function createStartableRun(
               history: recording.history,
               keepsWrites: parts.createStepHooks !== undefined,
               hasViews: parts.display?.views !== undefined || parts.definition.views.length > 0,
-              maxConnections: parts.hasUnlimitedConnections
-                ? Infinity
-                : spec.database?.maxConnections,
+              maxConnections: spec.database?.maxConnections,
               storageKb: spec.database?.storageKb,
               replicationDelayUs: Math.round((spec.database?.replicationDelayMs ?? 5) * 1000),
               owners: mapTableOwners(databases),

@@ -42,18 +42,6 @@ export interface RunInputs extends InputSettings {
     /** The definition that includes `views.ts`, if the lab has that file. */
     readonly views: LabDefinition | RunProblem | undefined
   }
-  /** Makes `performance.now()` count from the start of the run in every instance. */
-  readonly sharesClockOrigin?: boolean
-  /** Lets `pg` clients open any number of connections. */
-  readonly hasUnlimitedConnections?: boolean
-  /** Set for an archived revision whose AMQP broker followed RabbitMQ 3.10. */
-  readonly followsRabbitMq3?: boolean
-  /** Set for an archived revision in which `@hono/node-server` added no response headers. */
-  readonly omitsHonoHeaders?: boolean
-  /** Set for an archived revision from before simulation version 9. */
-  readonly followsVersion8?: boolean
-  /** Makes the engine write its messages as it did before simulation version 7. */
-  readonly earlierWording?: boolean
 }
 
 /** The options and buffers for recording a run's trace. */

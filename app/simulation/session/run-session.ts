@@ -16,7 +16,6 @@ import type { CheckResult, RunProblem, RunWarning } from '../../model/protocol/r
 import type { Check, Fault, LiveRecording, Load } from '../../model/sdk/orrery.d.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
 import { resolveModuleLocation } from '../../model/trace/source-lines.ts'
-import { selectEarlierWording } from '../../model/trace/text/engine-messages.ts'
 import { createHandlerCpuCost } from '../definition/cpu-costs.ts'
 import { resolveReadReplicas } from '../definition/database-options.ts'
 import {
@@ -150,7 +149,6 @@ export class RunSession {
     const { definition, seed, limits } = input
     setActiveSimulation(null)
     setModuleLines(input.moduleLines)
-    selectEarlierWording(input.earlierWording === true)
     enterLabContext(definition)
     const scenario = getScenarioSpec(definition, input.scenario)
     this.knobs = resolveScenarioKnobs(definition, scenario, input.knobs)
@@ -194,8 +192,6 @@ export class RunSession {
       services: this.#planServices(),
       topics: resolveTopicConfigs(definition, this.knobs),
       broker: definition.spec.broker,
-      followsRabbitMq3: input.followsRabbitMq3,
-      followsVersion8: input.followsVersion8,
       links: resolveLinks(definition, this.knobs),
       // A load that is turned off keeps its lane, because faults and links can name it.
       loads: hasScenarioTraffic(inputSettings)
@@ -264,12 +260,11 @@ export class RunSession {
         component: component?.kind,
         regions,
         routes: spec.routes ?? (component === null ? [] : ['/*']),
-        sendsHonoHeaders:
-          component === null && !this.#input.omitsHonoHeaders && importsHonoServer(services[name]!),
+        sendsHonoHeaders: component === null && importsHonoServer(services[name]!),
         usesNodeHttp: component === null && importsNodeServer(services[name]!),
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
-          if (!this.#input.sharesClockOrigin) instance.markStarted(this.sim.now)
+          instance.markStarted(this.sim.now)
           if (isProgram) return this.live!.program!.boot(instance, this.serviceKnobs)
           const module = services[instance.program]!
           if (spec.meter !== undefined) {

@@ -10,7 +10,7 @@ import type {
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { Story } from '../../../model/protocol/story-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
-import { containsInEitherWording } from '../../../model/trace/text/engine-messages.ts'
+import { containsText } from '../../../model/trace/text/engine-messages.ts'
 import { inflectUnit } from '../../../model/trace/text/format-value.ts'
 import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
@@ -135,7 +135,7 @@ function findViolated(
   if (failed?.checkId === undefined || failed.isRenamed || trial === undefined) return []
   const { checkId, because, requirements = [] } = failed
   const candidates = all.filter((item) => coversTrial(item, all, checkId, trial.name))
-  const isTold = (text: string) => containsInEitherWording(because, text)
+  const isTold = (text: string) => containsText(because, text)
   const named = candidates.filter(
     ({ id, told }) => (id !== undefined && requirements.includes(id)) || told?.some(isTold),
   )

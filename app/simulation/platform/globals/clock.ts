@@ -10,12 +10,8 @@ const maxReadsPerEvent = 2_000_000
 /** The number of busy-waits after which the run is aborted, because each one costs real time. */
 const maxBusyWaits = 5
 
-function explainBusyWait({ followsVersion8 }: Simulation): string {
-  const advice = followsVersion8
-    ? '`await work(50)` to occupy the CPU'
-    : '`await work(50, { blocking: true })` to block the event loop'
-  return `Virtual time does not advance while code runs, so a busy-wait on Date.now() never ends. Use ${advice} for 50 ms, or \`await sleep(50)\` to wait.`
-}
+const busyWaitMessage =
+  'Virtual time does not advance while code runs, so a busy-wait on Date.now() never ends. Use `await work(50, { blocking: true })` to block the event loop for 50 ms, or `await sleep(50)` to wait.'
 
 /** The number of clock reads in the current event at the current time. */
 const clockReads = { event: -1, nowUs: -1, count: 0 }
@@ -40,7 +36,7 @@ export function readVirtualClockUs(sim: Simulation): number {
 function reportBusyWait(sim: Simulation): RangeError {
   const count = (busyWaitCounts.get(sim) ?? 0) + 1
   busyWaitCounts.set(sim, count)
-  const error = new RangeError(explainBusyWait(sim))
+  const error = new RangeError(busyWaitMessage)
   if (count === maxBusyWaits) {
     const message = `${error.message} The run was stopped after this error occurred ${count} times.`
     const { current, recorder } = sim

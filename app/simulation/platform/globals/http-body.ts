@@ -2,7 +2,6 @@
 import { warnAtRunningCode } from '../report-refusal.ts'
 import type { AbortSignal } from './abort.ts'
 import { Blob, concatenateParts, getBlobBytes } from './blob.ts'
-import { DOMException } from './event-target.ts'
 import { FormData } from './form-data.ts'
 import type { Headers } from './headers.ts'
 import { encodeUtf8, installedGlobals } from './installed-globals.ts'
@@ -43,7 +42,7 @@ function parseForm(content: BodyContent, type: string): FormData {
 }
 
 export const streamingWarning =
-  'On this host and in archived revisions, the other side receives nothing before the body ends, so a request or a response cannot be streamed.'
+  'On this host, the other side receives nothing before the body ends, so a request or a response cannot be streamed.'
 
 /** The `fetch` that received a body, which can still fail until the body has been read. */
 export interface BodyTransfer {
@@ -52,8 +51,6 @@ export interface BodyTransfer {
   readonly failure: Promise<unknown> | null
   /** Set if the server wrote the body over time, but it has arrived as a whole. */
   readonly isStreamed?: true | undefined
-  /** As in Node.js 20, reading after an abort fails with an `AbortError` whatever the reason. */
-  readonly hidesAbortReason?: boolean
 }
 
 /** Waits for the rest of a body, and rejects if it does not arrive. */
@@ -235,8 +232,6 @@ export class HttpBodyOwner {
     this.#wasAccessed = true
     if (this.#body === null) return convert('')
     const { transfer } = getState(this.#body)
-    if (transfer?.hidesAbortReason && transfer.signal?.aborted)
-      throw new DOMException('The operation was aborted.', 'AbortError')
     const content = consumeBody(this.#body)
     if (content instanceof ReadableStream) return convert(await readWholeStream(content))
     if (transfer !== null) await finishTransfer(transfer)

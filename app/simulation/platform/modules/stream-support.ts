@@ -31,8 +31,7 @@ interface StreamModule {
   finished(stream: NodeStream, options: object, callback: Callback): void
 }
 
-export const getHighWaterMark = ({ sim }: BuiltinModuleContext): number =>
-  sim.followsVersion8 ? 16_384 : 65_536
+export const defaultHighWaterMark = 65_536
 
 function readFromWeb({ Readable }: StreamModule, web: unknown, options?: object): NodeStream {
   if (!(web instanceof ReadableStream))
@@ -132,7 +131,7 @@ export function createStreamSupportModule(context: BuiltinModuleContext): object
   // This module is loaded while `stream` itself is loading.
   const load = (): StreamModule => context.loadModule('stream') as unknown as StreamModule
   return {
-    highWaterMark: getHighWaterMark(context),
+    highWaterMark: defaultHighWaterMark,
     newStreamReadableFromReadableStream: (web: unknown, options?: object) =>
       readFromWeb(load(), web, options),
     newReadableStreamFromStreamReadable: (stream: NodeStream) => readAsWeb(load(), stream),

@@ -5,7 +5,6 @@ import {
   type BodySource,
   maxChunkBytes,
 } from '../../engine/rpc/body-types.ts'
-import type { Simulation } from '../../engine/simulation.ts'
 import type { AbortSignal } from '../globals/abort.ts'
 import type { BodyContent } from '../globals/http-body.ts'
 import { encodeUtf8 } from '../globals/installed-globals.ts'
@@ -23,11 +22,10 @@ export const toBodyBytes = (content: BodyContent): Uint8Array =>
 
 /** Returns a large body that has arrived in one message as the chunks that a socket would give. */
 export function divideLargeBody(
-  sim: Simulation,
   content: BodyContent,
   signal: AbortSignal | null = null,
 ): BodyContent | ReadableStream {
-  if (sim.followsVersion8 || !isLargeBody(content)) return content
+  if (!isLargeBody(content)) return content
   let rest = toBodyBytes(content)
   return new ReadableStream({
     pull(controller) {

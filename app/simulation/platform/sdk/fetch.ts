@@ -182,11 +182,9 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       const isShort = Number(message.headers['content-length']) > countBytes(content ?? '')
       const failure = isShort ? waitForMissingBytes(line, headers, attempt) : null
       const { isStreamed } = message
-      const hidesAbortReason = sim.followsVersion8
-      const transfer =
-        signal || failure || isStreamed ? { signal, failure, isStreamed, hidesAbortReason } : null
+      const transfer = signal || failure || isStreamed ? { signal, failure, isStreamed } : null
       const whole = content ?? ''
-      body = new BodyStream(isShort ? whole : divideLargeBody(sim, whole, signal), transfer)
+      body = new BodyStream(isShort ? whole : divideLargeBody(whole, signal), transfer)
     }
     if (canHaveBody && /gzip|deflate|br/i.test(readSent('content-encoding') ?? ''))
       warn(line, 'encoding', () => compressionWarning)

@@ -44,7 +44,7 @@ export class IncomingConnection {
     if (source instanceof StreamedRequestBody) this.#streamedBody = source
     const received = source
       ? createBodyReadable(source, createAbortedError)
-      : content && divideLargeBody(site.sim, content)
+      : content && divideLargeBody(content)
     const body = received === null || isBodyIgnored ? null : new BodyStream(received)
     this.#request = new Request(url, { method, headers, body, duplex: 'half' })
     setSignalFactory(this.#request, () => {

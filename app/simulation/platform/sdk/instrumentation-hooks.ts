@@ -89,8 +89,7 @@ export function createInstanceInstrumentationHooks(
         if ((sim.turns & (iterationsPerReport - 1)) === 0) sim.loops(line)
         return
       }
-      const advice = sim.followsVersion8 ? '' : longComputationAdvice
-      throw reportInfiniteLoop(line, `${groupDigits(turns)} iterations`, advice)
+      throw reportInfiniteLoop(line, `${groupDigits(turns)} iterations`, longComputationAdvice)
     },
     $b: trackBuiltinWrite,
     $$pow: exponentiate,

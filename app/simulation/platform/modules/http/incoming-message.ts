@@ -20,7 +20,7 @@ import type { Listener, Readable } from './stream-types.ts'
 export type IncomingMessageClass = ReturnType<typeof defineIncomingMessage>
 
 export function defineIncomingMessage(context: BuiltinModuleContext) {
-  const { sim, loadModule } = context
+  const { loadModule } = context
   const BaseStream = loadModule('stream').Readable as new () => Readable
 
   class IncomingMessage extends BaseStream {
@@ -67,7 +67,7 @@ export function defineIncomingMessage(context: BuiltinModuleContext) {
         for (const item of values) this.rawHeaders.push(name, item)
       }
       const isShort = canHaveBody && Number(length) > countBytes(content ?? '')
-      const isSliced = !isShort && !sim.followsVersion8 && isLargeBody(content)
+      const isSliced = !isShort && isLargeBody(content)
       this._source = isSliced
         ? new SlicedBody(context, toBodyBytes(content))
         : findBodySource(message)

@@ -12,7 +12,7 @@ import { findRunningLine, warnAboutMissingMembers } from '../../report-refusal.t
 import { bindContext } from '../bind-context.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import { scheduleUntraced } from '../sockets/client-hooks.ts'
-import { getHighWaterMark } from '../stream-support.ts'
+import { defaultHighWaterMark } from '../stream-support.ts'
 import { runListeners, validateHeaderName, validateHeaderValue } from './http-errors.ts'
 import type { HttpSocket } from './http-socket.ts'
 import type { BufferClass, Emitter, Listener } from './stream-types.ts'
@@ -44,7 +44,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
     writableEnded = false
     writableFinished = false
     writableCorked = 0
-    readonly writableHighWaterMark = getHighWaterMark(context)
+    readonly writableHighWaterMark = defaultHighWaterMark
     writableNeedDrain = false
     readonly writableObjectMode = false
     finished = false

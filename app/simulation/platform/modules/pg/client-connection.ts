@@ -189,8 +189,7 @@ export class ClientConnection {
       const text = typeof config.text === 'string' ? config.text : ''
       const name = config.name ? String(config.name) : undefined
       const isExtended = config.queryMode === 'extended' || Boolean(name || config.rows)
-      const early = sim.followsVersion8 ? prepareParameters(values) : null
-      const readParameters = () => early ?? prepareParameters(values)
+      const readParameters = () => prepareParameters(values)
       const timeoutMs = config.query_timeout || this.#queryTimeoutMs
       // A timeout does not cancel a statement that has been sent.
       const settle = this.#createSettler(callback, timeoutMs, () => {

@@ -96,7 +96,7 @@ export function createClientClass(
 
     /** Programs use this undocumented member to destroy the socket. */
     get connection(): object | undefined {
-      if (!environment.sim.followsVersion8) this.#internals ??= createInternals(this.#connection)
+      this.#internals ??= createInternals(this.#connection)
       return this.#internals
     }
 
