@@ -6,13 +6,8 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
-import {
-  type Replay,
-  replayToRunSpec,
-  simulationVersion,
-} from '../../app/analysis/replay/replay-format.ts'
+import { type Replay, replayToRunSpec } from '../../app/analysis/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/analysis/replay/rows-codec.ts'
-import { explainReplayVersionDivergence } from '../../app/analysis/replay/version-changes.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { ReplayStore } from '../../main/storage/replays.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
@@ -89,7 +84,7 @@ test.each(['by-window', 'by-command'])('opens a replay that was saved %s', async
   expect(replay.code['shipping.ts']).toContain("('lens', 99)")
 })
 
-test('shows the recorded events of a partitioned run and explains why it now diverges', async () => {
+test('shows the recorded events of a partitioned run', async () => {
   const file = path.join(repositoryRoot, 'tests/compatibility/with-a-cut.orrery')
   const replay = await expectOpens(parseReplay(readFileSync(file, 'utf8')))
   const rows = (await decodeReplayRows(replay.rows)) as TraceReader
@@ -98,13 +93,4 @@ test('shows the recorded events of a partitioned run and explains why it now div
   )
   expect(lost.map((row) => rows.lane(rows.peer(row)).name)).toEqual(lost.map(() => 'broker'))
   expect(lost.length).toBeGreaterThan(0)
-  const event = lost[0]!
-  const divergence = { kind: 'diverged', event, until: event, fields: ['kind'] } as const
-  expect(explainReplayVersionDivergence(replay, rows, divergence)).toMatchInlineSnapshot(
-    `"When this run was recorded, a network partition dropped the messages that were sent across it. Now such messages arrive late, or the connection breaks and both ends are notified."`,
-  )
-  // A current replay that diverges at the same event does so for a different reason.
-  expect(
-    explainReplayVersionDivergence({ simulation: simulationVersion }, rows, divergence),
-  ).toBeNull()
 })

@@ -6,7 +6,6 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { decodeReplayRows } from '../../app/analysis/replay/rows-codec.ts'
-import { explainReplayVersionDivergence } from '../../app/analysis/replay/version-changes.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { expectFolderToContain, openDataFolder, ReleaseSamples } from './release-samples.ts'
 
@@ -89,20 +88,4 @@ test.each(['with-code', 'without-code'])(
 
 test.each(['with-code', 'without-code'])('57951d8: the replay %s is identical', async (name) => {
   expect(await samples.replay(name)).toEqual({ code: 0, reason: null })
-})
-
-test.each([
-  ['zero-timeout', 'timers follow Node.js'],
-  ['write-in-cte', 'different costs for some writes'],
-  ['paused-consumer', 'consumer groups follow Kafka'],
-])('57951d8: the replay %s explains the corrected result', async (name, explanation) => {
-  const reason = expect.stringContaining(explanation)
-  expect(await samples.replay(name)).toEqual({ code: 1, reason })
-})
-
-test('57951d8: a differing replay without events lists the later corrections', () => {
-  const verdict = { kind: 'diverged', event: 1, until: 1_024, fields: [] } as const
-  expect(explainReplayVersionDivergence({ simulation: 2 }, null, verdict)).toMatch(
-    /^This run was recorded with simulation version 2\. Version 3 corrected timers/,
-  )
 })

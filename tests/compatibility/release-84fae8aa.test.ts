@@ -4,7 +4,6 @@
  */
 
 import { expect, test } from 'vitest'
-import { explainReplayVersionDivergence } from '../../app/analysis/replay/version-changes.ts'
 import { listViewProblems } from '../../app/content/verify/content/figure-findings.ts'
 import { expectFolderToContain, openDataFolder, ReleaseSamples } from './release-samples.ts'
 
@@ -83,15 +82,11 @@ test('84fae8aa: every replay of a lab is identical and has its figure', async ()
   }
 })
 
-test('84fae8aa: a design with a cache runs, and its replay explains the difference', async () => {
-  const { replay, result } = await openDataFolder(stored).repeatReplay(
-    samples.read('design.orrery'),
-  )
+test('84fae8aa: a design with a cache runs', async () => {
+  const { result } = await openDataFolder(stored).repeatReplay(samples.read('design.orrery'))
   expect(result).toMatchObject({ error: null, uncaught: [] })
   expect(new Set(result.checks.map(({ held }) => held))).toEqual(new Set([true]))
   expect(result.remarks).toMatchObject([
     { file: 'lib/redirects.ts', message: expect.stringContaining('rejectInFlight') },
   ])
-  const verdict = { kind: 'diverged', event: 1, until: 1, fields: [] } as const
-  expect(explainReplayVersionDivergence(replay, null, verdict)).toMatch(/Version 5.*Redis client/)
 })

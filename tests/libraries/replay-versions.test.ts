@@ -44,7 +44,7 @@ test('names the changed library only if the run diverges', async () => {
 test('distinguishes a different build from an unchanged or unrecorded library', () => {
   const verdict = { kind: 'diverged', event: 1, until: 1, fields: [] } as const
   const explain = (libraries: Replay['libraries']) =>
-    explainReplayVersionDivergence({ ...saved, libraries }, null, verdict, saved.libraries)
+    explainReplayVersionDivergence({ ...saved, libraries }, verdict, saved.libraries)
   expect(explain({ opossum: { version, hash: '0'.repeat(16) } })).toBe(
     `This run was recorded with opossum ${version}, but this installation has a different build of that version.`,
   )

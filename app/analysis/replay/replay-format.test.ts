@@ -36,7 +36,7 @@ test('omits fields that have their default value', () => {
   expect(serializeReplay(makeReplay())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
-      "simulation": 9,
+      "simulation": 10,
       "lab": "outbox",
       "variant": "naive",
       "scenario": "crash",
