@@ -1,6 +1,6 @@
 /** Finds the released exercises that a lab has removed, or whose starting code it has changed. */
 import path from 'node:path'
-import { isSameCode } from '../../app/content/revisions/normalize-code.ts'
+import { isSameCode } from '../../app/content/rebase/normalize-code.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'

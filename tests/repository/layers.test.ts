@@ -49,7 +49,7 @@ const layers: readonly Layer[] = [
   { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },
   { files: 'app/progress/study/', from: ['app/'], packages: ['ts-fsrs'] },
   {
-    files: 'app/content/revisions/',
+    files: 'app/content/rebase/',
     from: ['app/'],
     packages: ['@babel/parser', '@babel/types', 'diff'],
   },

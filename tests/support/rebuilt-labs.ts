@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { ArchivedRevision } from '../../app/content/revisions/lab-revision.ts'
+import type { ArchivedRevision } from '../../app/content/rebase/lab-revision.ts'
 import { encodeLabArchive, getLabArchivePath, readLabArchive } from '../../workers/lab-archive.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 

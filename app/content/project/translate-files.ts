@@ -7,7 +7,7 @@ import { getGeneratedFileName, isProtoFile } from '../../model/protobuf/generate
 import { addGeneratedModules } from '../../model/protobuf/generated-modules.ts'
 import type { ExportObstacle } from '../../model/protocol/exported-project.ts'
 import { bundledPackages, simulatedPackages } from '../../model/sdk/libraries.ts'
-import { parseCode } from '../revisions/normalize-code.ts'
+import { parseCode } from '../rebase/normalize-code.ts'
 import { SourceEditor } from './source-editor.ts'
 import { translateConnections, translateUrls } from './translate-addresses.ts'
 import { translateHostOptions } from './translate-host-options.ts'

@@ -5,7 +5,7 @@ import {
   fencedBlockPattern,
   parseCodeExcerptSettings,
 } from '../../../app/content/lesson/code-excerpts.ts'
-import { normalizeCode } from '../../../app/content/revisions/normalize-code.ts'
+import { normalizeCode } from '../../../app/content/rebase/normalize-code.ts'
 import { collectExercises } from '../../../app/content/verify/exercises/exercise-answers.ts'
 import { findSystemOfFile } from '../../../app/model/lab/exercise-systems.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'

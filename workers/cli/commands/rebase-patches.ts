@@ -2,16 +2,16 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
-import type { MergeConflict } from '../../../app/content/revisions/merge-code.ts'
+import type { MergeConflict } from '../../../app/content/rebase/merge-code.ts'
 import {
   type PatchConflict,
   type RebasedExercise,
   rebasePatches,
-} from '../../../app/content/revisions/rebase-patches.ts'
+} from '../../../app/content/rebase/rebase-patches.ts'
 import {
   type RebasedText,
   rebaseQuotations,
-} from '../../../app/content/revisions/rebase-quotations.ts'
+} from '../../../app/content/rebase/rebase-quotations.ts'
 import { normalizeText } from '../../../app/model/lab/normalize-text.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { getLabFolder } from '../../content-paths.ts'
