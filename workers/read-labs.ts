@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { decodeTextFile } from '../app/analysis/formats/decode-text.ts'
+import { readUserText } from '../app/analysis/formats/decode-text.ts'
 import { type GlossaryTerm, parseGlossary } from '../app/model/lab/glossary.ts'
 import { expandLabFolder, isCatalogFile, validateLabFolder } from '../app/model/lab/lab-files.ts'
 import { normalizeText } from '../app/model/lab/normalize-text.ts'
@@ -105,10 +105,7 @@ function parseFile<T>(
   return null
 }
 
-function decodeFile(file: string): string {
-  const bytes = readFileSync(file)
-  return decodeTextFile(bytes) ?? bytes.toString('utf8')
-}
+const decodeFile = (file: string): string => readUserText(file, readFileSync(file))
 
 function readText(file: string): string | null {
   try {

@@ -32,7 +32,9 @@ export function createNotebookHandlers(
     location: string | undefined,
   ): Promise<OriginalFiles> {
     if ('grant' in source) return library.reader.read(await listNotesFolder(location!))
-    return new Map(source.files.map((file) => [file.path, decodeNotes(file.path, file.bytes)]))
+    return new Map(
+      source.files.map((file) => [file.path, { text: decodeNotes(file.path, file.bytes) }]),
+    )
   }
 
   function describeSections(notebook: string, page: FilePage): NotebookPage['sections'] {
@@ -115,9 +117,7 @@ export function createNotebookHandlers(
         pages[0]!
       lastPaths.set(notebook, page.path)
       const first = page.sections.find(({ markdown }) => markdown.trim()) ?? page.sections[0]!
-      const warnings = [...(originals ?? [])].flatMap(([file, { text, warning = [] }]) =>
-        text === undefined || file === page.path ? warning : [],
-      )
+      const warnings = [...(originals?.values() ?? [])].flatMap(({ warning = [] }) => warning)
       return {
         name: record.name,
         pages: pages.map(({ path, part, sections }) => ({ path, part, section: sections[0]!.id })),

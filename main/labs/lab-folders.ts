@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import {
-  detectTextEncoding,
+  getTextEncoding,
   readUserText,
   TextEncodingError,
 } from '../../app/analysis/formats/decode-text.ts'
@@ -173,8 +173,8 @@ export const blankNote: ParsedNote = {
 function describeEncodingFault(folder: string, name: string): string[] {
   try {
     const bytes = readFileSync(path.join(folder, name))
-    if (!/\.(?:[cm]?[jt]s|md|patch|json)$/.test(name)) return []
-    if (detectTextEncoding(bytes) !== 'utf-8') return [`${name} is UTF-16. Save the file as UTF-8.`]
+    if (!/\.(?:[cm]?[jt]s|md|patch|json|proto)$/.test(name)) return []
+    if (getTextEncoding(bytes) !== 'utf-8') return [`${name} is UTF-16. Save the file as UTF-8.`]
     readUserText(name, bytes)
     return []
   } catch (error) {

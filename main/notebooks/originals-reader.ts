@@ -28,11 +28,11 @@ export const listReadableFiles = (
 
 export class OriginalsReader {
   /** The files of the notebook that was read last, by their path, time, and size. */
-  #decoded = new Map<string, ReturnType<typeof decodeNotes>>()
+  #decoded = new Map<string, string>()
 
   async read({ root, notes, vault }: NotesFolder): Promise<OriginalFiles> {
     const originals = new Map<string, OriginalFile>()
-    const decoded = new Map<string, ReturnType<typeof decodeNotes>>()
+    const decoded = new Map<string, string>()
     let totalBytes = 0
     for (const name of notes) {
       try {
@@ -42,7 +42,7 @@ export class OriginalsReader {
         totalBytes += size
         const key = `${location} ${ctimeMs} ${size}`
         decoded.set(key, this.#decoded.get(key) ?? decodeNotes(name, await readFile(location)))
-        originals.set(name, { ...decoded.get(key), vault })
+        originals.set(name, { text: decoded.get(key), vault })
       } catch (error) {
         const warning =
           error instanceof NotesFileError

@@ -115,7 +115,7 @@ export class CodeBackupStore {
   read({ id, files }: StoredCodeBackup): LabFileMap {
     const readText = (file: string): string => {
       const location = path.join(this.#folder, id, file)
-      let reason = 'it is not UTF-8 or UTF-16 text'
+      let reason = 'it is not valid UTF-8. Save the file as UTF-8'
       try {
         // An import decodes the file in the same way, so the hashes of pending code match.
         const text = decodeTextFile(readFileSync(location))

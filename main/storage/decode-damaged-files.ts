@@ -1,6 +1,11 @@
 /** Decodes files of which only a part is valid text, so that the damage stays in its line. */
 import { isUtf8 } from 'node:buffer'
-import { decodeTextFile, detectTextEncoding } from '../../app/analysis/formats/decode-text.ts'
+import {
+  decodeDamagedText,
+  decodeTextFile,
+  getTextEncoding,
+  isUnmarkedUtf16,
+} from '../../app/analysis/formats/decode-text.ts'
 import {
   type LenientJsonResult,
   parseLenientJson,
@@ -53,11 +58,8 @@ export function isUnfinishedObject(line: string): boolean {
 
 /** Converts UTF-16 to UTF-8. A character that cannot be decoded becomes NUL and stays damaged. */
 function toUtf8(bytes: Buffer): Buffer {
-  const encoding = detectTextEncoding(bytes)
-  // A NUL among the first bytes suggests UTF-16, but it can also be damage to a UTF-8 file.
-  if (encoding === 'utf-8' || bytes.includes('":"')) return bytes
-  const text = decodeTextFile(bytes)
-  return Buffer.from(text ?? new TextDecoder(encoding).decode(bytes).replaceAll('\uFFFD', '\0'))
+  if (getTextEncoding(bytes) === 'utf-8') return bytes
+  return Buffer.from(decodeTextFile(bytes) ?? decodeDamagedText(bytes).replaceAll('\uFFFD', '\0'))
 }
 
 /** Returns the lines of a JSON Lines file that the app reads, each followed by a line feed. */
@@ -71,19 +73,15 @@ export type JsonObject = Record<string, Json>
 export const isJsonObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** A UTF-8 sequence of two to four bytes, in text that was decoded as Latin-1. */
-const utf8Sequence = /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}/g
-
-/** Reads as much of a JSON file as possible. Bytes that are not valid UTF-8 count as Latin-1. */
-export function decodeLooseJson(bytes: Buffer): LenientJsonResult & { readonly isText: boolean } {
-  const text = decodeTextFile(bytes)
-  return { ...parseLenientJson(text ?? decodeMixedText(bytes)), isText: text !== null }
+interface LooseJson extends LenientJsonResult {
+  /** The file is whole but in an encoding that Orrery does not read, so the value is unreliable. */
+  readonly hasWrongEncoding: boolean
 }
 
-function decodeMixedText(bytes: Buffer): string {
-  const encoding = detectTextEncoding(bytes)
-  if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes)
-  return bytes
-    .toString('latin1')
-    .replace(utf8Sequence, (sequence) => Buffer.from(sequence, 'latin1').toString())
+/** Reads as much of a JSON file as possible. */
+export function decodeLooseJson(bytes: Buffer): LooseJson {
+  const text = decodeTextFile(bytes)
+  const parsed = parseLenientJson(text ?? decodeDamagedText(bytes))
+  const isWhole = parsed.lost.length === 0 || isUnmarkedUtf16(bytes)
+  return { ...parsed, hasWrongEncoding: text === null && isWhole }
 }

@@ -16,7 +16,7 @@ export function describeFsError(error: unknown): string {
   const { code = '', message, syscall } = error as NodeJS.ErrnoException
   // Node.js reports this error for a recursive `mkdir` on a read-only disk.
   if (code === 'ENOENT' && syscall === 'mkdir') return 'the folder could not be created'
-  return reasons.get(code) ?? message
+  return reasons.get(code) ?? message.replace(/\.$/, '')
 }
 
 export function isFileNotFoundError(error: unknown): boolean {

@@ -4,6 +4,7 @@
  */
 import { copyFileSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { TextEncodingError } from '../../app/analysis/formats/decode-text.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
 import type { AtomicWriter, PreparedWrite } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './decode-damaged-files.ts'
@@ -117,7 +118,8 @@ export class JsonObjectFile {
   }
 
   #read(bytes: Buffer): void {
-    const { value, lost, isStrict, isText } = decodeLooseJson(bytes)
+    const { value, lost, isStrict, hasWrongEncoding } = decodeLooseJson(bytes)
+    if (hasWrongEncoding) throw new TextEncodingError('it', bytes)
     const isObject = isJsonObject(value)
     if (isObject) this.#entries = new Map(Object.entries(value))
     const skipped = [...this.#entries].flatMap(([key, entry]) => (this.#isValid(entry) ? [] : key))
@@ -125,8 +127,8 @@ export class JsonObjectFile {
       const problem = `Orrery cannot read all of ${skipped.join(', ')} in ${this.#name}`
       this.#notify(`${problem}. It backs up the file before the next change.`, this.#file)
     }
-    this.#needsBackup = !isStrict || !isObject || !isText || skipped.length > 0
-    if (isObject && lost.length === 0 && isText) return
+    this.#needsBackup = !isStrict || !isObject || skipped.length > 0
+    if (isObject && lost.length === 0) return
     const copy = this.#backUp()
     const problem = isObject
       ? 'is damaged, so only its readable entries were loaded'

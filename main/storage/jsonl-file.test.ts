@@ -72,9 +72,14 @@ test.each([
   ])
   expect(readBackups()).toEqual([original])
   expect(notices).toEqual([
-    `Orrery skipped line ${line} of reviews.jsonl because it is not valid text.`,
+    `Orrery skipped line ${line} of reviews.jsonl because it is not valid UTF-8. If you edited the file, save it as UTF-8.`,
     expect.stringContaining('was backed up as reviews.jsonl.as-it-was-'),
   ])
+})
+
+test('refuses UTF-16 without a byte order mark instead of skipping every line', () => {
+  writeFileSync(file, toLine('Why?'), 'utf16le')
+  expect(() => openReviews().all()).toThrow('without a byte order mark. Save the file as UTF-8.')
 })
 
 test('reports a file that cannot be opened', () => {
@@ -89,7 +94,9 @@ interface Entry {
 
 function openLargeFile(count: number, encoding: BufferEncoding = 'utf8', end = '\n') {
   const entries = Array.from({ length: count }, (_, id) => ({ id, text: 'ö'.repeat(5_000) }))
-  writeFileSync(file, entries.map((entry) => JSON.stringify(entry)).join('\n') + end, encoding)
+  const mark = encoding === 'utf8' ? '' : '\uFEFF'
+  const text = entries.map((entry) => JSON.stringify(entry)).join('\n')
+  writeFileSync(file, mark + text + end, encoding)
   const getKey = vi.fn(({ id }: Entry) => `${id}`)
   const open = () =>
     new JsonLinesFile(file, { label: '', isValid: (_): _ is Entry => true, getKey })

@@ -3,6 +3,7 @@
  */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
+import { isUnmarkedUtf16, TextEncodingError } from '../../app/analysis/formats/decode-text.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { AtomicWriter, type PreparedWrite } from './atomic-writer.ts'
 import { backUpDamagedFile, findBackupPath } from './backup-copies.ts'
@@ -233,7 +234,9 @@ export class JsonLinesFile<Value extends object> {
     this.#readError = null
     let bytes = Buffer.alloc(0)
     try {
-      bytes = readFileSync(this.#file)
+      const content = readFileSync(this.#file)
+      if (isUnmarkedUtf16(content)) throw new TextEncodingError('it', content)
+      bytes = content
     } catch (error) {
       if (!isFileNotFoundError(error)) this.#readError = describeFsError(error)
     }
@@ -273,7 +276,7 @@ export class JsonLinesFile<Value extends object> {
 function describeSkippedLines(name: string, [first, ...others]: readonly DecodedLine[]): string {
   if (first === undefined) return ''
   const reason = first.isDamaged
-    ? 'it is not valid text.'
+    ? 'it is not valid UTF-8. If you edited the file, save it as UTF-8.'
     : 'it is damaged or from a newer version. The line stays in the file until you correct or delete it.'
   const total = others.length > 0 ? ` In all, ${others.length + 1} lines were skipped.` : ''
   return `Orrery skipped line ${first.number} of ${name} because ${reason}${total}`

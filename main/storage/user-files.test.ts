@@ -145,7 +145,6 @@ test.each<[string, string | Buffer]>([
 test.each<[string, string | Buffer, object]>([
   ['half a file', '{"zoom": 1.5, "theme": "da', { zoom: 1.5 }],
   ['a forgotten quote', '{"zoom": 1.5,\n"theme: "dark",\n"tabs": 2}', { zoom: 1.5, tabs: 2 }],
-  ['no Unicode', Buffer.from('{"zoom": 1.5, "tabs": "für"}', 'latin1'), { zoom: 1.5, tabs: 'für' }],
   ['another shape', '[1]', {}],
   ['nothing', '', {}],
 ])('recovers and backs up damaged preferences (%s)', async (_, text, recovered) => {
@@ -159,6 +158,23 @@ test.each<[string, string | Buffer, object]>([
   await files.flush()
   expect(open().preferences.read()).toEqual(recovered)
   expect(events).toHaveLength(1)
+})
+
+test.each([
+  ['latin1', 'it is not valid UTF-8. Line 3'],
+  ['utf16le', 'it appears to be UTF-16 without a byte order mark. Save the file as UTF-8.'],
+] as const)('leaves preferences in %s unchanged until they are UTF-8', async (encoding, cause) => {
+  const file = dataPath('preferences.json')
+  writeFileSync(file, preferencesText, encoding)
+  const files = open()
+  expect(files.preferences.read()).toEqual({})
+  expect(events).toEqual([notice(cause)])
+  files.preferences.save({ zoom: 2 }).catch(() => {})
+  await files.flush()
+  expect(readFileSync(file, encoding)).toBe(preferencesText)
+  writeFileSync(file, preferencesText)
+  await files.flush()
+  expect(open().preferences.read()).toEqual({ theme: 'dark', layout: { folded: ['Für'] }, zoom: 2 })
 })
 
 test('preserves manual changes that are made while the app runs', async () => {

@@ -1,6 +1,11 @@
 /** Writes and reads `orrery-data-….json`, whose format `docs/reference/files.md` describes. */
 
-import { decodeTextFile, detectTextEncoding } from '../../app/analysis/formats/decode-text.ts'
+import {
+  decodeTextFile,
+  getTextEncoding,
+  isUnmarkedUtf16,
+  TextEncodingError,
+} from '../../app/analysis/formats/decode-text.ts'
 import { jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
@@ -110,11 +115,12 @@ function parse(bytes: Buffer): JsonValue {
 
 /** Editors on Windows can add a byte order mark or save the export as UTF-16. */
 function toUtf8(bytes: Buffer): Buffer {
-  if (detectTextEncoding(bytes) === 'utf-8') {
+  if (getTextEncoding(bytes) === 'utf-8' && !isUnmarkedUtf16(bytes)) {
     return bytes.toString('utf8', 0, 3) === '\uFEFF' ? bytes.subarray(3) : bytes
   }
   const text = decodeTextFile(bytes)
-  if (text === null) throw damaged('it is neither UTF-8 nor UTF-16 text')
+  if (text === null)
+    throw createOrreryError('invalid', new TextEncodingError('This file', bytes).message)
   return Buffer.from(text)
 }
 

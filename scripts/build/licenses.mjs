@@ -8,8 +8,8 @@ import path from 'node:path'
  */
 const isFont = (name) => name.startsWith('@fontsource')
 
-/** These packages are bundled only outside the renderer, so its build does not list them. */
-const bundledOutsideRenderer = ['diff', 'pend', 'yaml']
+/** These packages are bundled outside the renderer, so its build does not list all of them. */
+const bundledOutsideRenderer = ['@exodus/bytes', 'diff', 'pend', 'yaml']
 
 const apacheLicenseFile = 'scripts/build/apache-2.0.txt'
 

@@ -66,7 +66,7 @@ test('passes 15 correct answers that were saved awkwardly', { timeout }, async (
     'notepad/shop.ts.txt': good,
     'capital/Shop.ts': good,
     'utf16/shop.ts': Buffer.from(toWindows(good), 'utf16le'),
-    'windows-1252/shop.ts': Buffer.from(`// Lösung\n${good}`, 'latin1'),
+    'utf16be/shop.ts': Buffer.from(toWindows(good), 'utf16le').swap16(),
     'crlf-bom/shop.ts': toWindows(good),
     'crlf-bom/inventory.ts': toWindows(inventory),
     'formatted/shop.ts': reformat(good),

@@ -49,13 +49,25 @@ test('a pairing survives an edit, a renamed file, and a moved folder', async () 
   ])
 })
 
-test.each(['utf16le', 'latin1'] as const)('reads %s', async (encoding) => {
-  const { add, open } = startSession({ 'a.txt': Buffer.from(text, encoding) })
+test('reads UTF-16 with a byte order mark', async () => {
+  const { add, open } = startSession({ 'a.txt': Buffer.from(`\uFEFF${text}`, 'utf16le') })
   const { sections, warnings } = await open(await add('a.txt'))
-  expect([sections[2]!.heading, warnings.length]).toEqual([
-    'Größe of the team',
-    +(encoding === 'latin1'),
-  ])
+  expect([sections[2]!.heading, warnings]).toEqual(['Größe of the team', []])
+})
+
+test.each([
+  ['latin1', 'a.txt is not valid UTF-8'],
+  ['utf16le', 'a.txt appears to be UTF-16 without a byte order mark'],
+] as const)('refuses notes in %s, but still opens their stored copy', async (encoding, cause) => {
+  const bytes = Buffer.from(text, encoding)
+  await expect(startSession({ 'a.txt': bytes }).add('a.txt')).rejects.toThrow(cause)
+  const { add, open, at } = startSession({ 'a.txt': text })
+  const notebook = await add('a.txt')
+  writeFileSync(at('a.txt'), bytes)
+  const page = await open(notebook)
+  expect(page.sections[2]!.heading).toBe('Größe of the team')
+  expect(page).toMatchObject({ isCopy: true, warnings: [expect.stringContaining(cause)] })
+  expect(page.deletedFiles).toEqual([])
 })
 
 test('refuses what it cannot read, and takes images only from the folder', async () => {

@@ -1,22 +1,31 @@
 import { expect, test } from 'vitest'
-import { readImportedText, readUserText } from './decode-text.ts'
+import { readUserText } from './decode-text.ts'
 
-const toBytes = (latin1: string): Uint8Array =>
-  Uint8Array.from(latin1, (char) => char.charCodeAt(0))
-
-test('an import reads Windows-1252 and names the line, but a file in use is refused', () => {
-  const bytes = toBytes('{\nGröße 5 \x80')
-  const guessed = { line: 2, excerpt: 'Größe 5 €' }
-  expect(readImportedText('a.json', bytes)).toEqual({ text: '{\nGröße 5 €', guessed })
-  expect(() => readUserText('a.json', bytes)).toThrow('a.json is not valid UTF-8. Line 2')
-})
+const text = '{\r\n“Größe” 🚀 \uFFFD \0'
+const marked = `\uFEFF${text}`
 
 test.each([
-  ['partly UTF-8', 'Gr\xC3\xB6\xDFe', 'UTF-8'],
-  ['in Windows-1251', '\xE7\xE0\xEA\xE0\xE7', 'UTF-8'],
-  ['truncated UTF-16', '\xFF\xFEa\0b', 'UTF-16'],
-])('an import does not guess the text of a file that is %s', (_, text, encoding) => {
-  expect(() => readImportedText('a.json', toBytes(text))).toThrow(
-    `is not valid ${encoding}. Line 1`,
+  ['UTF-8', Buffer.from(text)],
+  ['UTF-8 with a byte order mark', Buffer.from(marked)],
+  ['UTF-16LE with a byte order mark', Buffer.from(marked, 'utf16le')],
+  ['UTF-16BE with a byte order mark', Buffer.from(marked, 'utf16le').swap16()],
+])('reads %s', (_, bytes) => {
+  expect(readUserText('a.json', bytes)).toBe(text)
+})
+
+test('reads an empty file', () => {
+  expect(readUserText('a.json', new Uint8Array(0))).toBe('')
+})
+
+const unmarked = 'appears to be UTF-16 without a byte order mark'
+test.each([
+  ['Windows-1252', '{\nK\xF6ln \x80', 'is not valid UTF-8. Line 2 would be read as “K�ln �”'],
+  ['damaged UTF-8', '\x1BGr\xC3\xB6\xC3', 'is not valid UTF-8. Line 1 would be read as “Grö�”'],
+  ['truncated UTF-16', '\xFF\xFEa\0b', 'is not valid UTF-16. Line 1 would be read as “a�”'],
+  ['UTF-16LE without a mark', '{\0}\0', unmarked],
+  ['UTF-16BE without a mark', '\0K\0\xF6', unmarked],
+])('refuses %s with the cause and the remedy', (_, latin1, cause) => {
+  expect(() => readUserText('a.json', Buffer.from(latin1, 'latin1'))).toThrow(
+    `a.json ${cause}. Save the file as UTF-8.`,
   )
 })

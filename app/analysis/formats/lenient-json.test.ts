@@ -1,9 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { decodeTextFile } from './decode-text.ts'
 import { parseLenientJson } from './lenient-json.ts'
-
-const settings = { theme: 'dark', layout: { folded: ['Traffic', 'Data'], sizes: { a: -1.5e3 } } }
 
 test.each([
   ['a comma too many', '{"a": [1, 2,], "b": {"c": true,},}', { a: [1, 2], b: { c: true } }],
@@ -43,20 +40,4 @@ test('parses valid JSON exactly and recovers the entries before a truncation', (
     }),
     { numRuns: 200 },
   )
-})
-
-test('decodes UTF-8 and UTF-16 with or without a byte order mark and rejects other encodings', () => {
-  const text = `${JSON.stringify(settings)}\r\n“ü” 🚀`
-  const utf8 = Buffer.from(text)
-  const little = Buffer.from(text, 'utf16le')
-  const big = Buffer.from(little).swap16()
-  const mark = Buffer.from('\uFEFF', 'utf16le')
-  expect(decodeTextFile(utf8)).toBe(text)
-  expect(decodeTextFile(Buffer.concat([Buffer.from('\uFEFF'), utf8]))).toBe(text)
-  expect(decodeTextFile(little)).toBe(text)
-  expect(decodeTextFile(big)).toBe(text)
-  expect(decodeTextFile(Buffer.concat([mark, little]))).toBe(text)
-  expect(decodeTextFile(Buffer.concat([Buffer.from(mark).swap16(), big]))).toBe(text)
-  expect(decodeTextFile(new Uint8Array(0))).toBe('')
-  expect(decodeTextFile(Buffer.from('für', 'latin1'))).toBeNull()
 })

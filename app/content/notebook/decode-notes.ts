@@ -1,4 +1,8 @@
-import { decodeTextFile, decodeWindows1252 } from '../../analysis/formats/decode-text.ts'
+import {
+  decodeTextFile,
+  isUnmarkedUtf16,
+  TextEncodingError,
+} from '../../analysis/formats/decode-text.ts'
 
 export const notesFilePattern = /\.(md|markdown|mdx|txt|text)$/i
 export const notebookLimits = { fileMb: 16, totalMb: 64, files: 10_000 } as const
@@ -13,17 +17,14 @@ export function requireNotesFileSize(name: string, sizeBytes: number): void {
   )
 }
 
-/** Reads Unicode or, with a warning, Windows-1252. */
-export function decodeNotes(name: string, bytes: Uint8Array): { text: string; warning?: string } {
-  const unicode = decodeTextFile(bytes)
-  const text = unicode ?? decodeWindows1252(bytes)
-  if (text.includes('\0') || text.startsWith('%PDF'))
+/** Throws a {@link NotesFileError} if the file is not text, or is in another encoding. */
+export function decodeNotes(name: string, bytes: Uint8Array): string {
+  const text = decodeTextFile(bytes)
+  const hasNul = text?.includes('\0') ?? (bytes.includes(0) && !isUnmarkedUtf16(bytes))
+  if (hasNul || String.fromCharCode(...bytes.subarray(0, 4)) === '%PDF')
     throw new NotesFileError(
       `${name} is not a text file. Save it as Markdown or as plain text in UTF-8.`,
     )
-  if (unicode !== null) return { text }
-  return {
-    text,
-    warning: `${name} is not valid UTF-8, so it was read as Windows-1252. If characters look wrong, save it as UTF-8.`,
-  }
+  if (text === null) throw new NotesFileError(new TextEncodingError(name, bytes).message)
+  return text
 }

@@ -1,5 +1,5 @@
 /** Asks for a board file and reads it, both for a challenge and for a design of the user's own. */
-import { readImportedText } from '../../../app/analysis/formats/decode-text.ts'
+import { readUserText } from '../../../app/analysis/formats/decode-text.ts'
 import { DesignError } from '../../../app/design/challenge/design-error.ts'
 import { loadBoardParser } from '../../../app/design/whiteboard/load-board-parser.ts'
 import { chooseFile } from '../../base/controls/choose-file.ts'
@@ -36,8 +36,5 @@ async function readBoardFile(file: ChosenFile, importBoard: ImportBoard): Promis
   // A character takes at most three bytes.
   const limit = 3 * maxBoardLength
   if (file.sizeBytes > limit) return showNotice(t('board.fileTooLarge', { name, limit }), { topic })
-  const { text, guessed } = readImportedText(name, await readWholeFile(file))
-  await importBoard(text)
-  if (guessed)
-    showNotice(t('board.readAsWindows1252', { name, ...guessed }), { topic, isPersistent: true })
+  await importBoard(readUserText(name, await readWholeFile(file)))
 }

@@ -11,7 +11,7 @@ import { readPairingIndex } from '../../read-pairing-index.ts'
 import { UsageError } from '../args/usage-error.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 
-function readNotes(file: string): ReturnType<typeof decodeNotes> {
+function readNotes(file: string): string {
   try {
     requireNotesFileSize(file, statSync(file).size)
     return decodeNotes(file, readFileSync(file))
@@ -25,7 +25,7 @@ export async function executePairNotesCommand(
   { terminal, folder }: CliCommandContext,
   { pair: file, json }: { readonly pair: string; readonly json: boolean },
 ): Promise<number> {
-  const { text, warning } = readNotes(file)
+  const text = readNotes(file)
   const parts = parseNotes(text, file).sections
   const labs = pairSections(readPairingIndex(folder), parts)
   const sections = parts.map(({ heading, level }, at) => ({ heading, level, lab: labs[at] }))
@@ -33,8 +33,6 @@ export async function executePairNotesCommand(
     ({ heading, level, lab }) =>
       `${(lab ?? '-').padEnd(28)}${'  '.repeat(level)}${heading.replace(/\p{Cc}/gu, ' ')}`,
   )
-  await terminal.print(
-    json ? JSON.stringify({ sections, warning }) : lines.concat(warning ?? []).join('\n'),
-  )
+  await terminal.print(json ? JSON.stringify({ sections }) : lines.join('\n'))
   return 0
 }

@@ -33,10 +33,17 @@ test.each([
   ['too many bytes', setField(answer, 'size', 3)],
   ['larger than 5 MB', setField(answer, 'size', 5_000_001)],
   ['exceeds 100 MB', setField(nest(answer), 'size', 100_000_000)],
+  ['is not valid UTF-8', createZip({ 'shop.ts': Buffer.from('// Lösung', 'latin1') })],
+  ['without a byte order mark', createZip({ 'a.json': Buffer.from('{}', 'utf16le') })],
   ['not plain text', createZip({ 'shop.ts': '{\\rtf1 An answer}' })],
 ])('reports “%s” instead of reading a file', async (problem, zip) => {
   const { texts, problems } = await readZip(zip)
   expect([texts.size, problems]).toEqual([0, [expect.stringContaining(problem)]])
+})
+
+test('ignores an explanation in another encoding', async () => {
+  const files = await readZip(createZip({ 'why.txt': Buffer.from('Lösung', 'latin1') }))
+  expect([files.texts.size, files.problems]).toEqual([0, []])
 })
 
 test('reads a hand-in file without an extension, and sets an empty source file aside', async () => {

@@ -1,4 +1,4 @@
-import { decodeTextFile, decodeWindows1252 } from '../../../app/analysis/formats/decode-text.ts'
+import { decodeTextFile, TextEncodingError } from '../../../app/analysis/formats/decode-text.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { listZipFiles, type SubmittedFile } from './submitted-files.ts'
 
@@ -6,13 +6,14 @@ const maxTextBytes = 5_000_000
 const maxTotalBytes = 100_000_000
 const maxFiles = 10_000
 const maxZipDepth = 3
+const remedy = 'Unpack or remove it, or ask for it again.'
 
 /** The files of one student, by their paths in the submissions. A zip file counts as a folder. */
 export class StudentFiles {
   readonly names: string[] = []
   /** The files that can be a part of an answer. */
   readonly texts = new Map<string, string>()
-  /** Explains each file that could hold the answer but was not read. */
+  /** Explains each file that could hold the answer but was not read, with a remedy. */
   readonly problems: string[] = []
   /** An empty source file is never graded, but it can be an upload of the answer that failed. */
   readonly emptySources: string[] = []
@@ -28,7 +29,7 @@ export class StudentFiles {
         )
       await this.#addFile(file, depth).catch((error: Error) => {
         if (error instanceof UsageError) throw error
-        this.problems.push(`${file.name} could not be read (${error.message}).`)
+        this.problems.push(`${file.name} could not be read (${error.message}). ${remedy}`)
       })
     }
   }
@@ -52,9 +53,13 @@ export class StudentFiles {
     if (this.texts.has(name)) throw new Error('two files have this name')
     const bytes = await this.#read(file)
     const hasExtension = /\.(ts|proto|json|txt)$/i.test(name)
-    if (!hasExtension && !bytes.subarray(0, 16).includes('{')) return
-    // Older Windows editors write Windows-1252.
-    const text = decodeTextFile(bytes) ?? decodeWindows1252(bytes)
+    const canBeHandIn = bytes.subarray(0, 16).includes('{')
+    if (!hasExtension && !canBeHandIn) return
+    const text = decodeTextFile(bytes)
+    if (text === null) {
+      if (isSource || canBeHandIn) this.problems.push(new TextEncodingError(name, bytes).message)
+      return
+    }
     if (isSource && text === '') {
       this.emptySources.push(name)
       return

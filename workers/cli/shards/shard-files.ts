@@ -1,13 +1,13 @@
 /** Writes and reads the JSON results of shards, and checks that they form one complete set. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { hashText } from '../../../app/analysis/formats/text-hash.ts'
 import { simulationVersion } from '../../../app/analysis/replay/replay-format.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
 import type { SweepShare } from '../../../app/model/protocol/sweep-types.ts'
 import { version } from '../../../package.json' with { type: 'json' }
+import { readTextArgument } from '../args/read-text-argument.ts'
 import { formatShard } from '../args/shard.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { statIfPresent } from '../lab-folder/paths.ts'
@@ -83,8 +83,9 @@ function listJsonFiles(argument: string): string[] {
 function readShardFile(file: string): ShardFile {
   let parsed: { shard?: ShardHeader; checksum?: string } | null
   try {
-    parsed = JSON.parse(decodeTextFile(readFileSync(file)) ?? '')
+    parsed = JSON.parse(readTextArgument(file, readFileSync(file)))
   } catch (error) {
+    if (error instanceof UsageError) throw error
     const { code } = error as NodeJS.ErrnoException
     if (code !== undefined) throw new UsageError(`Cannot read ${file} (${code}).`)
     throw new UsageError(

@@ -1,0 +1,7 @@
+/**
+ * Declares what this folder uses of libraries whose own declarations load those of Node.js. With
+ * those, the compiler would accept a Node.js API anywhere in `app/`. See `paths` in tsconfig.json.
+ */
+
+/** From `@exodus/bytes`. */
+export function getBOMEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | null
