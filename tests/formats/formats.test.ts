@@ -1,5 +1,4 @@
 /** Validates the exported files with parsers that are stricter than any viewer. */
-import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { writeChromeTrace } from '../../app/analysis/formats/chrome-trace.ts'
@@ -20,6 +19,7 @@ import {
 } from '../../app/analysis/formats/trace-export.ts'
 import { createZipArchive } from '../../app/analysis/formats/zip.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
+import { listZipFiles } from '../../workers/cli/grade/submitted-files.ts'
 import { createOutboxRun } from '../fixtures/outbox-run.ts'
 import { validateChromeTrace } from './chrome.ts'
 import { parseStrictCsv } from './csv.ts'
@@ -222,42 +222,10 @@ test('exports an empty trace in every format', () => {
   }
 })
 
-test('writes a ZIP archive that an independent reader can extract', () => {
-  const files = [
-    { name: 'größe.csv', bytes: new TextEncoder().encode('id\r\n1\r\n') },
-    { name: 'empty.csv', bytes: new Uint8Array() },
-  ]
-  const archive = Buffer.concat(createZipArchive(files))
-  expect(extractZip(archive)).toEqual(
-    new Map([
-      ['größe.csv', 'id\r\n1\r\n'],
-      ['empty.csv', ''],
-    ]),
-  )
+test('writes a ZIP archive that an independent reader can extract', async () => {
+  const texts = { 'größe.csv': 'id\r\n1\r\n', 'lib/empty.csv': '' }
+  const files = Object.entries(texts).map(([name, text]) => ({ name, bytes: Buffer.from(text) }))
+  const entries = await listZipFiles(Buffer.from(createZipArchive(files)))
+  const extracted = entries.map(async ({ name, read }) => ({ name, bytes: await read() }))
+  expect(await Promise.all(extracted)).toEqual(files)
 })
-
-/**
- * Reads an archive through its central directory, and verifies the checksums with Node's
- * implementation.
- */
-function extractZip(archive: Buffer): Map<string, string> {
-  const end = archive.length - 22
-  expect(archive.readUInt32LE(end)).toBe(0x06054b50)
-  const files = new Map<string, string>()
-  let at = archive.readUInt32LE(end + 16)
-  for (let count = archive.readUInt16LE(end + 10); count > 0; count--) {
-    expect(archive.readUInt32LE(at)).toBe(0x02014b50)
-    const [sum, size] = [archive.readUInt32LE(at + 16), archive.readUInt32LE(at + 24)]
-    const nameLength = archive.readUInt16LE(at + 28)
-    const local = archive.readUInt32LE(at + 42)
-    expect(archive.readUInt32LE(local)).toBe(0x04034b50)
-    const from = local + 30 + archive.readUInt16LE(local + 26) + archive.readUInt16LE(local + 28)
-    const bytes = archive.subarray(from, from + size)
-    // A gzip stream of the same bytes holds the same CRC-32, eight bytes before its end.
-    expect(sum).toBe(gzipSync(bytes).readUInt32LE(gzipSync(bytes).length - 8))
-    files.set(archive.toString('utf8', at + 46, at + 46 + nameLength), bytes.toString('utf8'))
-    at += 46 + nameLength
-  }
-  expect(at).toBe(end)
-  return files
-}

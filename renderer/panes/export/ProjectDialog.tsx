@@ -51,7 +51,7 @@ function downloadProject({ name, files }: ExportedProject): void {
     name: `${name}/${file}`,
     bytes: new TextEncoder().encode(text),
   }))
-  downloadFile(`${name}.zip`, createZipArchive(entries))
+  downloadFile(`${name}.zip`, [createZipArchive(entries)])
 }
 
 function ProjectExport({ onClose }: { onClose: () => void }): ReactNode {

@@ -46,7 +46,8 @@ export async function saveMetricsZip(state: RunState): Promise<void> {
     { name: 'metrics.csv', chunks: writeMetricSeriesCsv(series) },
     { name: 'totals.csv', chunks: writeMetricTotalsCsv(result.metrics) },
   ]
-  downloadFile(buildExportFileName(state, 'metrics', 'zip'), createZipArchive(encodeFiles(files)))
+  const archive = createZipArchive(encodeFiles(files))
+  downloadFile(buildExportFileName(state, 'metrics', 'zip'), [archive])
 }
 
 /** Saves the time series behind the charts as one CSV file. */
@@ -70,10 +71,8 @@ export async function saveTablesAsCsv(state: RunState, name: string | null): Pro
   const files = createTableCsvFiles(tables.seek(cursorRow))
   const suffix = `event${cursorRow}`
   if (name === null) {
-    downloadFile(
-      buildExportFileName(state, `tables-${suffix}`, 'zip'),
-      createZipArchive(encodeFiles(files)),
-    )
+    const archive = createZipArchive(encodeFiles(files))
+    downloadFile(buildExportFileName(state, `tables-${suffix}`, 'zip'), [archive])
     return
   }
   const file = files.find((candidate) => candidate.name === `${name}.csv`)

@@ -25,6 +25,12 @@ test('reads nested zip files, and skips system files and paths that leave the ar
   ])
 })
 
+test('reads a name in UTF-8 that lacks the flag for it, as some programs write it', async () => {
+  const deflatedWithoutFlags = 0x80000
+  const zip = setField(createZip({ 'Lösung.ts': 'x' }), 'flags', deflatedWithoutFlags)
+  expect([...(await readZip(zip)).texts.keys()]).toEqual(['a.zip/Lösung.ts'])
+})
+
 test.each([
   ['a.zip could not be read', answer.subarray(0, 60)],
   ['inside 3 other zip files', nest(nest(nest(answer)))],
