@@ -180,7 +180,7 @@ test('escapes spreadsheet formulas in CSV but leaves numbers and nulls unchanged
     10n ** 20n,
   ]
   expect(joinChunks(writeCsvChunks(['h'], [record]))).toBe(
-    `h\r\n'=1+1,-5,-5,'@x,,"","a""b","two\nlines",true,100000000000000000000\r\n`,
+    `h\r\n"'=1+1",-5,-5,"'@x",,"","a""b","two\nlines",true,100000000000000000000\r\n`,
   )
 })
 

@@ -44,7 +44,11 @@ const layers: readonly Layer[] = [
   { files: 'app/model/protocol/', from: ['app/'], packages: ['zod'] },
   { files: 'app/design/diagnosis/', from: ['app/'], packages: ['zod'] },
   { files: 'app/design/vocabulary/', from: ['app/'], packages: ['zod'] },
-  { files: 'app/analysis/formats/', from: ['app/'], packages: ['@exodus/bytes', 'fflate'] },
+  {
+    files: 'app/analysis/formats/',
+    from: ['app/'],
+    packages: ['@exodus/bytes', 'fflate', 'papaparse'],
+  },
   { files: 'app/analysis/stepping/', from: ['app/'], packages: ['diff'] },
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },
   { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },

@@ -8,32 +8,27 @@
  * a carriage return, and is not a number) is prefixed with an apostrophe, as OWASP recommends. Text
  * that already has such a prefix gets another, so that a parser can always remove exactly one.
  */
+import Papa from 'papaparse'
 
 /** The value of a cell. Callers serialize other types as JSON. */
 export type CsvCell = string | number | boolean | bigint | null | undefined
 
-const formula = /^'*[=+\-@\t\r]/
-const numeral = /^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/
-const needsQuotes = /[",\r\n]/
+const formula = /'*[=+\-@\t\r]/
+const numeral = /[+-](\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/
 
-/** Formats one record, including its line ending. A record with a single null is an empty line. */
-export function formatCsvRecord(cells: readonly CsvCell[]): string {
-  return `${cells.map(formatCell).join(',')}\r\n`
+const options = {
+  quotes: (cell: CsvCell): boolean => cell === '',
+  escapeFormulae: new RegExp(`^(?!${numeral.source})${formula.source}`),
 }
 
-function formatCell(cell: CsvCell): string {
-  if (cell === null || cell === undefined) return ''
-  if (typeof cell !== 'string') return String(cell)
-  if (cell === '') return '""'
-  const text = formula.test(cell) && !numeral.test(cell) ? `'${cell}` : cell
-  return needsQuotes.test(text) ? `"${text.replaceAll('"', '""')}"` : text
-}
+/** Formats one record without its line ending. A record with a single null is empty. */
+export const formatCsvLine = (cells: readonly CsvCell[]): string => Papa.unparse([cells], options)
 
 /** Yields the header and then each record. */
 export function* writeCsvChunks(
   header: readonly string[],
   records: Iterable<readonly CsvCell[]>,
 ): Generator<string> {
-  yield formatCsvRecord(header)
-  for (const record of records) yield formatCsvRecord(record)
+  yield `${formatCsvLine(header)}\r\n`
+  for (const record of records) yield `${formatCsvLine(record)}\r\n`
 }

@@ -5,3 +5,13 @@
 
 /** From `@exodus/bytes`. */
 export function getBOMEncoding(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | null
+
+/** From `papaparse`. */
+declare const Papa: {
+  unparse<Cell>(
+    records: readonly (readonly Cell[])[],
+    options: { quotes: (cell: Cell) => boolean; escapeFormulae: RegExp },
+  ): string
+}
+// biome-ignore lint/style/noDefaultExport: The library has only a default export.
+export default Papa

@@ -1,12 +1,13 @@
 /** The `sql` command executes one run and then a SQL query against its tables. */
 
+import { formatCsvLine } from '../../../app/analysis/formats/csv.ts'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import type { SqlQueryResult } from '../../../app/model/protocol/sql-query.ts'
 import { getServiceOfInstance } from '../../../app/model/trace/fault-target-names.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { convertSqlCellToJson, formatCsvLine } from '../../sql/cells-to-json-and-csv.ts'
+import { convertSqlCellToJson } from '../../sql/cells-to-json.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'

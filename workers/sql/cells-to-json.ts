@@ -1,5 +1,4 @@
-/** Converts cells from PostgreSQL's text format to JSON and CSV. */
-import { formatCsvRecord } from '../../app/analysis/formats/csv.ts'
+/** Converts cells from PostgreSQL's text format to JSON. */
 import { parseLosslessJson } from '../../app/analysis/formats/lossless-json.ts'
 
 const numericTypePattern = /^(smallint|integer|real|double precision)$/
@@ -23,9 +22,4 @@ export function convertSqlCellToJson(cell: string | null, type: string): unknown
     // The cell was truncated, so it is not valid JSON.
     return cell
   }
-}
-
-/** Formats a CSV record without its line ending, in the same dialect as a run's exported files. */
-export function formatCsvLine(cells: readonly (string | null)[]): string {
-  return formatCsvRecord(cells).slice(0, -'\r\n'.length)
 }
