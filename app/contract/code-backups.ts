@@ -1,10 +1,6 @@
 /** Methods for the copies of code that Orrery keeps before a reset and after a passed stage. */
 import { z } from 'zod'
-import {
-  createTitledObjectSchema,
-  labIdSchema,
-  revisionSchema,
-} from '../model/protocol/input-schemas.ts'
+import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { diffHunksSchema } from './consent.ts'
 
 const codeBackup = createTitledObjectSchema('CodeBackup', {
@@ -24,7 +20,6 @@ const codeBackup = createTitledObjectSchema('CodeBackup', {
   at: z.iso.datetime(),
   /** Whether the files are edits of the lab, an answer, or the own files of a custom lab. */
   target: z.enum(['workspace', 'answer', 'lab']),
-  revision: revisionSchema,
   /** For an answer, the ID of its exercise. */
   exercise: z.string().optional(),
   files: z.array(z.string()),
@@ -37,7 +32,7 @@ export const codeBackupMethods = {
   listCodeBackups: {
     params: z.strictObject({ lab: labIdSchema }),
     result: z.object({ backups: z.array(codeBackup) }),
-    says: 'Lists the backups of a lab’s or a design’s code, for all revisions and answers, newest first.',
+    says: 'Lists the backups of a lab’s or a design’s code and of its answers, newest first. It omits those that were made for an earlier version.',
   },
   previewCodeBackup: {
     params: backupKey,

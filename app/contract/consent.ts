@@ -34,7 +34,6 @@ export const consentMethods = {
   reviewCode: {
     params: z.strictObject({
       lab: labIdSchema,
-      revision: runRequestFields.revision,
       /** The default is `mine`, which includes the user's workspace files and answers. */
       variant: variantIdSchema.optional(),
       code: runRequestFields.code,

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import {
   editBaseHashSchema,
   labIdSchema,
-  revisionSchema,
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
 import { findDataPathProblem } from './data-folder-paths.ts'
@@ -26,7 +25,6 @@ export const customLabMethods = {
   },
   copyLab: {
     params: labParams.extend({
-      revision: revisionSchema.optional(),
       keepsWorkspaces: z.boolean().optional(),
     }),
     result: z.object({ lab: labIdSchema, folder: z.string() }),

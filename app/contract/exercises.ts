@@ -16,11 +16,12 @@ import type { DiffHunk } from '../simulation/judging/exercise/solution-diff.ts'
 import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
-const exerciseParams = { ...exerciseKey, revision: revisionSchema.optional() }
 
 const result = createTitledObjectSchema('ExerciseResult', {
   ...exerciseKey,
-  /** Absent if the lab had only one revision, or if an earlier release stored the result. */
+  /** The hash of the exercise's starting code. */
+  startingCode: z.string().optional(),
+  /** The revision of the lab, which releases up to 0.9.0 stored instead of that hash. */
   revision: revisionSchema.optional(),
   at: z.iso.datetime(),
   solved: z.boolean(),
@@ -62,7 +63,7 @@ export type ExerciseCode = z.infer<typeof exerciseCodeSchema>
 export const exerciseMethods = {
   judgeExercise: {
     params: z.strictObject({
-      ...exerciseParams,
+      ...exerciseKey,
       ...sourceWorkspaceField,
       /** Files that override the user's files, whether or not they are saved. */
       code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
@@ -73,12 +74,18 @@ export const exerciseMethods = {
     says: 'Grades the user’s files on all runs of an exercise. For an exercise with `editable`, these are the files of its answer. `judged` reports the verdict, and `stopRun` cancels grading.',
   },
   exerciseResults: {
-    params: z.strictObject({ lab: labIdSchema, revision: revisionSchema.optional() }),
-    result: z.object({ results: z.array(result) }),
-    says: 'Lists the results of the user’s submissions for a lab, oldest first. With `revision`, it lists only those for that revision.',
+    params: z.strictObject({ lab: labIdSchema }),
+    result: z.object({
+      results: z.array(result),
+      /** The results for other starting code, and for exercises that no longer exist. */
+      earlierResults: z.array(result),
+      /** The solved exercises that have not passed on their current starting code. */
+      solvedEarlier: z.array(z.string()),
+    }),
+    says: 'Lists the results of the user’s submissions for a lab, oldest first.',
   },
   exerciseSolution: {
-    params: z.strictObject(exerciseParams),
+    params: z.strictObject(exerciseKey),
     result: z.object({
       changes: z.array(createUnvalidatedSchema<DiffHunk>('Change')),
       /** The Markdown answer to the task's closing question, or an empty string. */
@@ -87,7 +94,7 @@ export const exerciseMethods = {
     says: 'Returns the solution of an exercise as a diff against its starting code, with the answer to its question.',
   },
   markExercise: {
-    params: z.strictObject({ ...exerciseParams, solved: z.boolean() }),
+    params: z.strictObject({ ...exerciseKey, solved: z.boolean() }),
     result: z.object({ solved: z.array(z.string()), progress: labProgressSchema }),
     says: 'Marks an exercise as solved or unsolved. A lab is passed when all of its exercises are solved.',
   },

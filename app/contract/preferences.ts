@@ -19,7 +19,6 @@ export type SavedRunSettings = z.infer<typeof savedRunSettings>
 
 /** The state in which the user left a lab. It contains no code. */
 const lastLabState = z.object({
-  revision: z.int().nullable(),
   /** The exercise whose answer was open. */
   exercise: z.string().nullable(),
   /** The active workspace. Releases before 0.8.0 stored only `exercise`. */

@@ -21,6 +21,12 @@ const brokenRun = createTitledObjectSchema('BrokenRun', {
   check: z.string().max(1_000),
   /** The ID of that check, which identifies it after it has been renamed. */
   checkId: stableId,
+  /** Identifies the run, so that a different run is never shown in its place. */
+  fingerprint: z.string().max(100).optional(),
+  /** The revision of the lab, which releases up to 0.9.0 stored instead of a fingerprint. */
+  revision: revisionSchema.optional(),
+  /** True if the run belongs to an earlier version of the lab. It is not stored. */
+  isOutdated: z.boolean().optional(),
 })
 /** A failing run that is attached to a card. */
 export type FlashcardFailingRun = z.infer<typeof brokenRun>
@@ -153,7 +159,6 @@ export const studyMethods = {
   saveAnswer: {
     params: z.strictObject({
       lab: labIdSchema,
-      revision: revisionSchema.optional(),
       /** The text of the question. */
       question: answerText,
       answer: lessonAnswerSchema.nullable(),

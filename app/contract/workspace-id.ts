@@ -1,4 +1,4 @@
-/** Identifies a workspace, which is one set of the user's edits within a revision of a lab. */
+/** Identifies a workspace, which is one set of the user's edits within a lab. */
 
 /**
  * - `variant:naive` holds the edits of a variant.

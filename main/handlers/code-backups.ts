@@ -26,17 +26,25 @@ export function createCodeBackupHandlers(
     const stored = backups.list(lab).find((candidate) => candidate.id === id)
     if (stored === undefined)
       throw createOrreryError('not-found', `The backup backups/${id} no longer exists.`)
-    const backup = await describeBackup(workspaces, lab, stored)
-    const parent = await workspaces.open(lab, { revision: backup.revision })
+    const parent = await workspaces.open(lab)
+    const backup = await describeBackup(parent, stored)
+    if (backup === null)
+      throw createOrreryError(
+        'invalid',
+        `The backup cannot be restored because it was made for an earlier version of ${lab}. ` +
+          'Open Earlier work to read or copy it.',
+      )
     const target = await openRestoreTarget(parent, backup, customLabs)
     return { stored, backup, target, ...planRestore(backup, backups.read(stored), target) }
   }
   return {
-    listCodeBackups: async ({ lab }) => ({
-      backups: await Promise.all(
-        backups.list(lab).map((stored) => describeBackup(workspaces, lab, stored)),
-      ),
-    }),
+    listCodeBackups: async ({ lab }) => {
+      const parent = await workspaces.open(lab)
+      const all = await Promise.all(
+        backups.list(lab).map((stored) => describeBackup(parent, stored)),
+      )
+      return { backups: all.filter((backup) => backup !== null) }
+    },
     previewCodeBackup: async (params) => {
       const { target, changes, problems } = await prepare(params)
       const files = [...changes].flatMap(([file, text]) => {

@@ -22,16 +22,13 @@ export function createConsentHandlers(
   return {
     reviewCode: async ({
       lab: id,
-      revision,
       variant = userVariantId,
       code = {},
       definition = {},
       faults,
     }) => {
       const usesEdits = variant === userVariantId
-      const names = { variants: usesEdits ? [] : [variant], files: Object.keys(code) }
-      const request = { revision, names, prefersCurrent: !usesEdits }
-      const workspace = await labService.workspaces.open(id, request)
+      const workspace = await labService.workspaces.open(id)
       const { lab } = workspace
       const original = extractLabCode(catalogue.findOriginal(id)?.files.files ?? {})
       const services = resolveVariantFiles(lab.files.files, usesEdits ? 'pattern' : variant) ?? {}

@@ -33,9 +33,9 @@ export function createCustomLabHandlers(
         consent.releaseLab(created.lab)
         return created
       }),
-    copyLab: ({ lab, revision, keepsWorkspaces }) =>
+    copyLab: ({ lab, keepsWorkspaces }) =>
       labService.runSerially(async () => {
-        const original = await labService.workspaces.open(lab, { revision })
+        const original = await labService.workspaces.open(lab)
         if (original.lab.challenge)
           throw createOrreryError('invalid', 'A design challenge cannot be copied into a lab.')
         if (original.lab.folderProblem)

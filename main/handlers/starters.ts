@@ -26,6 +26,7 @@ import {
 } from '../../workers/starters.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { LabService } from '../labs/lab-service.ts'
+import { findStartingCodeHash } from '../labs/solved-exercises.ts'
 import { grantPath, takeGrantedPath } from '../notebooks/granted-paths.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 
@@ -71,12 +72,12 @@ export function createStarterHandlers(
       (it) => it.lab === lab && it.exercise === exercise,
     )
     if (contract === undefined) return null
-    const workspace = await labService.workspaces.open(lab, { revision: 'current' })
+    const workspace = await labService.workspaces.open(lab)
     const task = (await workspace.listExercises()).find(({ id }) => id === exercise)!
     const orreryCommand = findOrreryCommand()
     const create = (language: StarterLanguage) =>
       createStarter(labsFolder, { contract, language, task, orreryCommand })
-    return { contract, workspace, create }
+    return { contract, workspace, task, create }
   }
 
   function findFolder(key: StarterKey): string | undefined {
@@ -105,10 +106,10 @@ export function createStarterHandlers(
       const isKnown = results.all().some((it) => it.exercise === exercise && it.at === at)
       const opened = isKnown ? null : await openExercise(key)
       if (opened === null) return
-      const revision = opened.workspace.lab.revisions?.revision
+      const startingCode = findStartingCodeHash(opened.workspace, opened.task)
       const pass = { lab, exercise, at, solved: true, seeds: 1, measured: [] }
-      await results.add({ ...pass, ...(revision && { revision }) })
-      await labService.markExercise(opened.workspace, exercise, true)
+      await results.add({ ...pass, startingCode })
+      await labService.markExercise(opened.workspace, opened.task, true)
     })
 
   async function readStatus(key: StarterKey): Promise<StarterStatus> {

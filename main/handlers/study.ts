@@ -1,18 +1,17 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { StudyCard, studyMethods } from '../../app/contract/study.ts'
 import { getStudyCardKey } from '../../app/progress/study/spaced-repetition.ts'
+import { isCardRunOutdated } from '../labs/card-runs.ts'
 import type { LabService, LabServiceOptions } from '../labs/lab-service.ts'
 import { listProvisionalLabs, listProvisionalStages } from '../labs/provisional-passes.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 
-/** Records the revision of a card's run, so that the run stays the same when the lab changes. */
-async function addRevision(labService: LabService, card: StudyCard): Promise<StudyCard> {
-  const { lab, run } = card
-  if (run === undefined || run.revision !== undefined) return card
-  // A card can outlive its custom lab.
-  const workspace = await labService.workspaces.openForRun({ lab, ...run }).catch(() => null)
-  const revisions = workspace?.lab.revisions
-  return revisions ? { ...card, run: { ...run, revision: revisions.revision } } : card
+/** Relates a custom card to the current lab. The stored card does not change. */
+async function resolveCard({ study, workspaces }: LabService, card: StudyCard): Promise<StudyCard> {
+  const { lab, run } = study.addCheckId(card)
+  if (run === undefined) return card
+  const isOutdated = await isCardRunOutdated(await workspaces.find(lab), run)
+  return { ...card, run: { ...run, isOutdated } }
 }
 
 export const createStudyHandlers = (
@@ -23,7 +22,7 @@ export const createStudyHandlers = (
   study: async () => ({
     cards: [
       ...(await labService.study.listCards()),
-      ...cards.all().map((card) => labService.study.addCheckId(labService.labelCard(card))),
+      ...(await Promise.all(cards.all().map((card) => resolveCard(labService, card)))),
     ],
     reviews: await labService.study.resolveReviews(reviews.all()),
   }),
@@ -64,20 +63,19 @@ export const createStudyHandlers = (
     return { review }
   },
   keepCard: async (card) => {
-    const labeled = await addRevision(labService, card)
-    await cards.put(labeled, (existing) => getStudyCardKey(existing) === getStudyCardKey(card))
+    await cards.put(card, (existing) => getStudyCardKey(existing) === getStudyCardKey(card))
     return {}
   },
   removeCard: async (target) => {
     const key = getStudyCardKey(target)
     const card = await cards.remove((existing) => getStudyCardKey(existing) === key)
-    return { card: card && labService.labelCard(card) }
+    return { card }
   },
-  saveAnswer: ({ lab, revision, question, answer }) =>
+  saveAnswer: ({ lab, question, answer }) =>
     // The run's outcome is saved right after the user's choice, so the two saves must stay in
     // order.
     labService.runSerially(async () => {
-      labService.study.saveAnswer(await labService.lab(lab, { revision }), question, answer)
+      labService.study.saveAnswer(await labService.lab(lab), question, answer)
       return {}
     }),
 })

@@ -14,9 +14,8 @@ import {
 } from '../../app/progress/study/spaced-repetition.ts'
 import type { ProgressFiles } from '../storage/progress.ts'
 import type { LabRepository } from './lab-repository.ts'
-import type { ResolvedLab } from './revision-resolver.ts'
 
-type LessonSource = Pick<ResolvedLab, 'id' | 'revisions'> & { note: { markdown: string } }
+type LessonSource = { id: string; note: { markdown: string } }
 
 export class StudyHistory {
   readonly #catalogue: LabRepository
@@ -126,8 +125,8 @@ export class StudyHistory {
     return { id, note: { ...guide, markdown }, cards: guide.cards }
   }
 
-  #createResolver({ id, note, revisions }: LessonSource): SavedAnswerResolver {
+  #createResolver({ id, note }: LessonSource): SavedAnswerResolver {
     const { predictions } = this.#catalogue.getReleasedIds(id)
-    return new SavedAnswerResolver(note.markdown, predictions, revisions?.archived)
+    return new SavedAnswerResolver(note.markdown, predictions)
   }
 }

@@ -2,7 +2,6 @@
  * Stores the user's progress, which consists of each lab's stage, solved exercises, and answers.
  */
 import path from 'node:path'
-import { getLabOfWorkspace, getWorkspaceName } from '../../app/contract/data-folder-paths.ts'
 import {
   type LessonAnswer,
   lessonAnswerSchema,
@@ -22,7 +21,8 @@ export class ProgressFiles {
   readonly #labs: JsonObjectFile
   /**
    * The ISO timestamp at which each exercise was solved, by lab and exercise. The key
-   * `<lab>@<revision>` repeats the exercises that were solved in that revision.
+   * `<lab>@<hash>` repeats an exercise that passed on the starting code with that hash. Releases up
+   * to 0.9.0 wrote the lab's revision in place of the hash.
    */
   readonly #exercises: JsonObjectFile
   /** The user's answers, by lab and question. */
@@ -80,7 +80,7 @@ export class ProgressFiles {
         ...(this.solved(lab).length === 0 ? [] : [this.#exercises]),
         ...(Object.keys(this.answers(lab)).length === 0 ? [] : [this.#answers]),
       ]
-      for (const key of this.#listRevisionKeys(lab))
+      for (const key of this.#listVersionKeys(lab))
         this.#save(this.#exercises, { [key]: undefined })
       for (const entries of filesWithProgress) this.#save(entries, { [lab]: undefined })
       return filesWithProgress.length > 0
@@ -106,35 +106,33 @@ export class ProgressFiles {
     const solved = isSolved ? { ...others, [exercise]: new Date().toISOString() } : others
     this.#save(this.#exercises, { [lab]: solved })
     if (!isSolved)
-      for (const key of this.#listRevisionKeys(lab)) this.markExercise(key, exercise, false)
+      for (const key of this.#listVersionKeys(lab)) this.markExercise(key, exercise, false)
     // A lab is passed only while all of its exercises are solved.
     if (!isSolved && this.getStage(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
     return true
   }
 
-  /** Returns the recorded revisions in which an exercise was solved, in the order of solving. */
-  listSolvedRevisions(lab: string, exercise: string): number[] {
-    return this.#listRevisionKeys(lab)
+  /** Returns the versions of an exercise that the user has solved, in the order of solving. */
+  listPasses(lab: string, exercise: string): { hashes: string[]; revisions: number[] } {
+    const versions = this.#listVersionKeys(lab)
       .filter((key) => this.solved(key).includes(exercise))
       .map((key) => ({ key, at: String(this.#readExercises(key)[exercise]) }))
       .sort((a, b) => a.at.localeCompare(b.at))
-      .map(({ key }) => Number(key.slice(lab.length + 1)))
+      .map(({ key }) => key.slice(lab.length + 1))
+    const isRevision = (version: string): boolean => /^\d{1,4}$/.test(version)
+    return {
+      hashes: versions.filter((version) => !isRevision(version)),
+      revisions: versions.filter(isRevision).map(Number),
+    }
   }
 
-  /** Records a revision in which a solved exercise was solved. Returns whether it is a new one. */
-  addSolvedRevision(lab: string, exercise: string, revision: number): boolean {
-    const known = this.listSolvedRevisions(lab, exercise)
-    if (known.includes(revision) || !this.solved(lab).includes(exercise)) return false
-    const key = getWorkspaceName(lab, revision)
-    const at = known.length === 0 ? this.#readExercises(lab)[exercise]! : new Date().toISOString()
-    this.#save(this.#exercises, { [key]: { ...this.#readExercises(key), [exercise]: at } })
-    return true
+  /** Records the hash of the starting code on which an exercise passed. Returns true if it is new. */
+  recordPass(lab: string, exercise: string, hash: string): boolean {
+    return this.markExercise(`${lab}@${hash}`, exercise, true)
   }
 
-  #listRevisionKeys(lab: string): string[] {
-    return [...this.#exercises.all().keys()].filter(
-      (key) => key !== lab && getLabOfWorkspace(key) === lab,
-    )
+  #listVersionKeys(lab: string): string[] {
+    return [...this.#exercises.all().keys()].filter((key) => key.startsWith(`${lab}@`))
   }
 
   #readExercises(key: string): Record<string, Json> {

@@ -255,11 +255,6 @@ const stores: Readonly<Record<string, Store>> = {
     save: ({ files }, version) => files.progress.advance(lab, stages[version]!),
     read: ({ files }) => stages.indexOf(files.progress.getStage(lab)),
   },
-  'revisions.json': {
-    format: null,
-    save: ({ files }, version) => files.revisions.set(lab, 'selected', version),
-    read: ({ files }) => files.revisions.get(lab, 'selected'),
-  },
   'boards/url-shortener/board.json': {
     format: (version) => formatBoard(createBoard(version)),
     save: ({ study }, version, baseHash) =>
@@ -455,7 +450,7 @@ describe.each(Object.entries(stores))('%s', (name, store) => {
       const [conflict] = job.preview.files.filter(({ hasConflict }) => hasConflict)
       if (conflict) expect([conflict.existingAt, conflict.importedAt]).not.toContain(undefined)
       await job.writeBatch(choice === 'keep' ? 'replace' : 'keep', { [name]: choice })
-      const isSetting = name === 'preferences.json' || name === 'revisions.json'
+      const isSetting = name === 'preferences.json'
       const isChosen = isSetting || job.preview.files.some(({ hasConflict }) => hasConflict)
       expect(await read(app)).toBe(isChosen && choice === 'replace' ? 1 : 2)
     },

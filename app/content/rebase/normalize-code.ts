@@ -23,7 +23,7 @@ export function parseCode(source: string): File | null {
  * names in an import. The contents of strings, such as SQL, count as code. A file with a syntax
  * error is returned as it is, except for its line endings.
  *
- * The release manifest stores digests of this text, so a change to it requires new digests.
+ * Users' data folders contain hashes of this text, so it must not change.
  */
 export function normalizeCode(source: string, isIgnored?: NodeFilter): string {
   const program = parseCode(source)?.program

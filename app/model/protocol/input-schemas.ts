@@ -11,7 +11,7 @@ export const labIdSchema = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9]
 /** A variant's ID, which is either `pattern` or the name of its folder. */
 export const variantIdSchema = labIdSchema
 export const exerciseIdSchema = z.string().min(1).max(100)
-/** The number of a lab's revision. */
+/** The number of a lab's revision, as releases up to 0.9.0 stored it. */
 export const revisionSchema = z.int().min(1).max(9_999)
 /** The stages of {@link LabProgress} in ascending order. */
 export const labProgressSchema = z.enum(['new', 'opened', 'run', 'passed'])
@@ -251,8 +251,6 @@ const labCodePathSchema = z
 /** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
 export const runRequestFields = {
   lab: labIdSchema,
-  /** Defaults to the newest revision that has the names in the request. */
-  revision: revisionSchema.optional(),
   /** A shipped variant, or `mine` for the user's files on top of `base`. */
   variant: variantIdSchema,
   /** The variant that `mine` overrides. Defaults to `pattern`. */

@@ -36,14 +36,9 @@ export class SavedAnswerResolver {
   readonly #items: readonly PredictionItem[]
   readonly #table: readonly ReleasedItem[]
 
-  /** An archived lesson can still ask a question that the current one has retired. */
-  constructor(markdown: string, table: readonly ReleasedItem[], isArchived = false) {
+  constructor(markdown: string, table: readonly ReleasedItem[]) {
     this.#items = listPredictionItems(markdown)
-    const isAsked = ({ id, text }: ReleasedItem): boolean =>
-      this.#items.some((item) => (item.id === undefined ? item.text === text : item.id === id))
-    this.#table = table.map((entry) =>
-      isArchived && isAsked(entry) ? { ...entry, retired: undefined } : entry,
-    )
+    this.#table = table
   }
 
   /** Returns the answers by current question. Answers to unknown questions keep their keys. */
@@ -75,7 +70,7 @@ export class SavedAnswerResolver {
     const pairs = this.#table
       .filter(({ id }) => id === item.id)
       .flatMap(({ options = {} }) => Object.entries(options))
-    // A pair applies in both directions, because an archived lesson has the released text.
+    // A pair applies in both directions, because a lesson can return to its released text.
     const reword = (text: string | null) =>
       text === null || item.options.includes(text)
         ? text
@@ -85,7 +80,7 @@ export class SavedAnswerResolver {
   }
 
   #find(key: string): PredictionItem | undefined {
-    // The answer can be stored under an ID that an archived lesson does not have yet.
+    // The answer can be stored under an ID that only the table has.
     const released = this.#table.find(({ id }) => `{#${id}}` === key)
     return (
       this.#items.find((item) => item.id !== undefined && getStorageKey(item) === key) ??

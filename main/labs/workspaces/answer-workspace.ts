@@ -47,8 +47,8 @@ export class AnswerWorkspace implements Workspace {
   readonly #parent: LabWorkspace
 
   private constructor(parent: LabWorkspace, exercise: Exercise) {
-    const { id, revisions, files } = parent.lab
-    this.name = getAnswerWorkspaceName(id, revisions?.revision ?? 1, exercise.id)
+    const { id, folderNumber, files } = parent.lab
+    this.name = getAnswerWorkspaceName(id, folderNumber, exercise.id)
     this.exercise = exercise
     this.#parent = parent
     try {
@@ -147,12 +147,12 @@ function describeAsExercise({ lab }: LabWorkspace, id: string): Exercise | undef
 
 /** Lists the exercises, the variants, and the experiments that have a draft. */
 async function listAnswerSubjects(parent: LabWorkspace): Promise<Exercise[]> {
-  const { id, files, revisions } = parent.lab
+  const { id, files, folderNumber } = parent.lab
   const variants = listVariantNames(files.files).map((variant) =>
     formatStoredWorkspaceName({ kind: 'variant', variant }),
   )
   const stored = parent.context.files
-    .listAnswerWorkspaces(id, revisions?.revision ?? 1)
+    .listAnswerWorkspaces(id, folderNumber)
     .flatMap((name) => getExerciseOfWorkspace(name) ?? [])
   const others = [...new Set([...variants, ...stored])].flatMap(
     (name) => describeAsExercise(parent, name) ?? [],

@@ -32,7 +32,7 @@ export class CustomLabWorkspace extends LabWorkspace {
     const withSameViews = catalogue.findLabWithViews(definition['views.ts'])
     const original = withSameViews ?? catalogue.findOriginal(this.lab.id)
     if (original === null) return { definition }
-    // A copy with other views can be of an earlier revision, so its runs are not comparable.
+    // A copy with other views can be of an earlier version, so its runs are not comparable.
     const code = withSameViews && { code: filterFiles(original.files.files, isCode) }
     const services = resolveVariantFiles(original.files.files, 'pattern') ?? {}
     return {

@@ -11,7 +11,7 @@ import type { LabDescription } from '../../../app/model/protocol/lab-description
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LoadedLab } from '../lab-folders.ts'
-import type { ResolvedLab } from '../revision-resolver.ts'
+import type { ResolvedLab } from '../resolve-lab.ts'
 import {
   getRunSettings,
   type PlannedRun,

@@ -83,6 +83,6 @@ export class WorkspaceFolders {
 
 async function hasOwnFolder({ lab, context }: LabWorkspace, variant: string): Promise<boolean> {
   const folder = formatStoredWorkspaceName({ kind: 'variant', variant })
-  const name = getAnswerWorkspaceName(lab.id, lab.revisions?.revision ?? 1, folder)
+  const name = getAnswerWorkspaceName(lab.id, lab.folderNumber, folder)
   return hasFiles(await context.files.edits(name))
 }

@@ -7,8 +7,7 @@ import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { ConsentManager } from '../../consent/consent.ts'
 import type { UserFiles } from '../../storage/user-files.ts'
 import type { LabRepository } from '../lab-repository.ts'
-import type { RevisionResolver } from '../revision-resolver.ts'
-import type { SolvedExercises } from '../solved-exercises.ts'
+import type { ReleasedStartingCode } from '../released-starting-code.ts'
 
 /** A folder of the user's edits, together with the code that those edits overlay. */
 export interface Workspace {
@@ -30,8 +29,7 @@ export interface WorkspaceContext {
   readonly catalogue: LabRepository
   readonly files: UserFiles
   readonly consent: ConsentManager
-  readonly revisions: RevisionResolver
-  readonly solved: SolvedExercises
+  readonly released: ReleasedStartingCode
 }
 
 /** The name of the variant that consists of the user's edited files. */

@@ -5,7 +5,6 @@ import { parseWorkspaceId, type WorkspaceId } from '../../../app/contract/worksp
 import { withLabFiles } from './custom-lab-files.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, labStore } from './lab.ts'
-import { getRevisionParam } from './lab-revision.ts'
 import { getRpcClient } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
 import {
@@ -51,18 +50,16 @@ let appliedReload = 0
 export async function reloadLabFiles(): Promise<void> {
   const lab = labStore.get().contents?.summary.id
   if (lab === undefined) return
-  const { revision } = getRevisionParam(lab)
   const reload = ++startedReloads
   const codeReadAt = codeDrafts.startRead()
   const noteReadAt = noteDrafts.startRead()
   // If the lab is gone or the connection is lost, the window keeps its text, and a save reports it.
   const fresh = await getRpcClient()
-    .openLab({ lab, ...getRevisionParam(lab) })
+    .openLab({ lab })
     .catch(() => null)
   const state = labStore.get()
   if (fresh === null || reload < appliedReload || state.contents?.summary.id !== lab) return
   const contents = withWorkspaceEdits(state.contents, state.workspace, state.edits)
-  if (contents.revisions?.revision !== revision) return
   appliedReload = reload
 
   const workspaces = mergeWorkspaces(contents, fresh, codeReadAt)

@@ -1,10 +1,9 @@
-/** Loads a lab, or one of its revisions, into the store. */
+/** Loads a lab into the store. */
 import type { LabContents } from '../../../app/contract/api.ts'
 import { formatWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { labLayoutStore, showLabLayout } from './lab-layout.ts'
-import { getLabRevisionKey, isRevisionDisplayed, labRevisionStore } from './lab-revision.ts'
 import { preferencesStore, updatePreferences } from './preferences.ts'
 import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore, resetSettingsForLab } from './run-settings.ts'
@@ -21,7 +20,7 @@ import {
   selectWorkspace,
 } from './workspaces.ts'
 
-/** The workspace that was active when the user left each revision of a lab. */
+/** The workspace that was active when the user left each lab. */
 const lastWorkspaces = new Map<string, WorkspaceId>()
 
 /**
@@ -29,22 +28,10 @@ const lastWorkspaces = new Map<string, WorkspaceId>()
  * scenario. A page that embeds the lab passes `host`, and aborts it if it no longer wants the lab.
  */
 export async function openLab(address: LabUrlState, host?: AbortSignal): Promise<void> {
-  const {
-    lab,
-    layout,
-    seed: _,
-    event: __,
-    knobs: ___,
-    exercise,
-    workspace: linked,
-    ...selection
-  } = address
+  const { lab, layout, exercise, workspace: linked } = address
   const left = labStore.get()
-  if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.workspace)
-  if (lab === null) {
-    labRevisionStore.set({ lab, revisions: undefined })
-    return labStore.set(closedLabState)
-  }
+  if (left.contents) lastWorkspaces.set(left.contents.summary.id, left.workspace)
+  if (lab === null) return labStore.set(closedLabState)
   await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
   // A save that is still in flight would keep the loaded text from becoming the base of new edits.
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
@@ -54,17 +41,11 @@ export async function openLab(address: LabUrlState, host?: AbortSignal): Promise
   if (labStore.get().isEmbedded) labStore.set(closedLabState)
   if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
   labStore.set({ ...closedLabState, id: lab, isEmbedded })
-  // A lab that is loaded again, such as in another revision, stays in its layout.
+  // A lab that is loaded again, such as after an approval, stays in its layout.
   if (layout !== undefined || left.id !== lab) showLayoutOf(address)
   let contents: LabContents
   try {
-    contents = await getRpcClient().openLab({
-      lab,
-      // A link to an exercise leads to the user's answer, even if that is in an archived revision.
-      ...((exercise ?? linked) === undefined
-        ? { ...selection, upgrade: true }
-        : { revision: selection.revision }),
-    })
+    contents = await getRpcClient().openLab({ lab })
   } catch (error) {
     if (labStore.get().id === lab) labStore.set({ problem: (error as Error).message })
     return
@@ -76,13 +57,11 @@ export async function openLab(address: LabUrlState, host?: AbortSignal): Promise
     showLabLayout(address.scenario || address.event ? 'explore' : 'solve')
     panesStore.set({ showsAllPanes: false })
   }
-  showRevision(lab, contents)
   acceptAsBase(lab, contents)
   // An address that names a variant describes the view completely.
   // Read never shows the answer to an exercise.
   const isInRead = labLayoutStore.get().layout === 'read'
-  const lastWorkspace =
-    address.variant || isInRead ? undefined : lastWorkspaces.get(getLabRevisionKey(lab))
+  const lastWorkspace = address.variant || isInRead ? undefined : lastWorkspaces.get(lab)
   const named = findExercise(contents.summary.description?.exercises ?? [], exercise)
   const answer =
     exercise === undefined
@@ -119,21 +98,10 @@ export function showLayoutOf(address: LabUrlState): void {
   panesStore.set({ showsAllPanes: !lessonInExplore, instrument: null })
 }
 
-/** Opens a revision of a lab, unless it is already displayed. */
-export async function openLabRevision(lab: string, revision: number | 'current'): Promise<void> {
+/** Opens a lab on its own page, unless it is already displayed there. */
+export async function ensureLabOpen(lab: string): Promise<void> {
   const { contents, isEmbedded } = labStore.get()
-  const isOpen = contents?.summary.id === lab && !isEmbedded
-  if (!isOpen || !isRevisionDisplayed(revision)) await openLab({ lab, revision })
-}
-
-function showRevision(lab: string, { revisions }: LabContents): void {
-  const before = labRevisionStore.get()
-  labRevisionStore.set({ lab, revisions })
-  if (before.lab !== lab || before.revisions?.revision === revisions?.revision) return
-  // Other stores reset when the lab's ID changes, and another revision needs the same reset.
-  dismissNoticesByTopic(labNoticeTopic)
-  labStore.set(closedLabState)
-  labStore.set({ id: lab })
+  if (contents?.summary.id !== lab || isEmbedded) await openLab({ lab })
 }
 
 /** Records the loaded texts as the versions that later edits start from. */

@@ -5,7 +5,6 @@ import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { withLabFiles } from './custom-lab-files.ts'
 import { FileDraftTracker } from './file-drafts.ts'
 import { type LabState, labStore, type OpenLabState } from './lab.ts'
-import { getLabRevisionKey } from './lab-revision.ts'
 import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
 import { SaveTimer } from './save-timer.ts'
@@ -20,7 +19,7 @@ export const codeDrafts = new FileDraftTracker()
 
 /** Identifies a file in {@link codeDrafts}. A custom lab's own files have no workspace. */
 export function getFileDraftKey(lab: string, file: string, workspace?: WorkspaceId): string {
-  return JSON.stringify([getLabRevisionKey(lab), workspace, file])
+  return JSON.stringify([lab, workspace, file])
 }
 
 const saveTimer = new SaveTimer(() => void flushPendingCodeEdits())

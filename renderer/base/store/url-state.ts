@@ -12,7 +12,6 @@ import { findMainPage } from './main-pages.ts'
 export interface LabUrlState {
   lab: string | null
   layout?: LabLayoutId
-  revision?: number | 'current'
   /** The exercise whose answer the user is editing. */
   exercise?: string
   /** The edits of a variant or an experiment, unless they are the default workspace. */
@@ -36,9 +35,6 @@ export function parseLabUrlHash(hash: string): LabUrlState {
   const address: LabUrlState = { lab: path }
   const layout = labLayoutIds.find((id) => id === params.get('layout'))
   if (layout) address.layout = layout
-  const revision = params.get('revision') ?? ''
-  if (revision === 'current') address.revision = revision
-  else if (/^[1-9]\d{0,3}$/.test(revision)) address.revision = Number(revision)
   const exercise = params.get('exercise')
   const workspace = exercise ? getStoredWorkspaceId(exercise) : params.get('workspace')
   if (isWorkspaceId(workspace)) {
@@ -64,7 +60,6 @@ export function formatLabUrlHash(address: LabUrlState): string {
   if (address.lab === null) return ''
   const query = new URLSearchParams()
   if (address.layout) query.set('layout', address.layout)
-  if (address.revision) query.set('revision', String(address.revision))
   if (address.exercise) query.set('exercise', address.exercise)
   if (address.workspace) query.set('workspace', address.workspace)
   if (address.variant) query.set('variant', address.variant)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LabContents, LabSummary } from '../../../app/contract/api.ts'
+import type { LabContents } from '../../../app/contract/api.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { selectWorkspace } from './workspaces.ts'
 
@@ -15,7 +15,6 @@ const shipped = {
 }
 const labs = {
   shipped,
-  archived: { ...shipped, revisions: { revision: 1, archived: true } },
   custom: {
     ...shipped,
     summary: { ...shipped.summary, own: true },
@@ -56,10 +55,4 @@ test('typing changes the files of a custom lab, except in the edits and in an an
 
 test('a design is always stored completely', () => {
   expect(open('design', 'mine').listUnstoredFiles()).toEqual({ 'relay.ts': 'relay' })
-})
-
-test('an archived revision takes only the progress from a new summary', () => {
-  const summary = { title: 'Renamed', progress: 'passed' } as LabSummary
-  const merged = open('archived', 'mine', 'once').mergeSummary(summary)
-  expect(merged).toMatchObject({ title: 'Outbox', progress: 'passed' })
 })

@@ -4,7 +4,6 @@ import type { ExerciseCode } from '../../../app/contract/exercises.ts'
 import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { t } from '../i18n/translate.ts'
 import { findCustomLabPath, getVariantFolder } from './custom-lab-files.ts'
-import { getRevisionParam } from './lab-revision.ts'
 import {
   type FileTextsByName,
   listLabVariants,
@@ -22,9 +21,9 @@ import {
 
 /** The rules of the active workspace for the displayed variant. It changes no state. */
 export interface Workspace {
-  readonly kind: 'shipped' | 'archived' | 'custom' | 'design' | 'answer'
+  readonly kind: 'shipped' | 'custom' | 'design' | 'answer'
   /** The parameters that make a save or a reset apply to this workspace. */
-  readonly address: { lab: string; revision?: number; workspace: WorkspaceId }
+  readonly address: { lab: string; workspace: WorkspaceId }
   /** The variant to open if the requested one does not exist. */
   readonly fallbackVariant: string
   /** Whether typing changes the lab's own files instead of the variant `mine`. */
@@ -58,10 +57,10 @@ export function getWorkspace(state: DisplayedCode): Workspace {
 }
 
 function getLabWorkspace(state: DisplayedCode): Workspace {
-  const { challenge, summary, revisions } = state.contents
+  const { challenge, summary } = state.contents
   if (challenge) return createDesignWorkspace(state)
   if (summary.own) return createCustomWorkspace(state)
-  return revisions?.archived ? createArchivedWorkspace(state) : createShippedWorkspace(state)
+  return createShippedWorkspace(state)
 }
 
 /** The other kinds start from this one and replace what differs. */
@@ -71,7 +70,7 @@ function createShippedWorkspace(state: DisplayedCode): Workspace {
   const hasEdits = findFreeWorkspace(state, variant) === undefined
   return {
     kind: 'shipped',
-    address: { lab, ...getRevisionParam(lab), workspace },
+    address: { lab, workspace },
     fallbackVariant: patternVariantName,
     editsLabDirectly: false,
     variantsShareFiles: false,
@@ -90,16 +89,6 @@ function createShippedWorkspace(state: DisplayedCode): Workspace {
     }),
     describeReset: (count) =>
       count > 0 ? t('store.allFilesResetAndModulesDeleted', { count }) : t('store.allFilesReset'),
-  }
-}
-
-function createArchivedWorkspace(state: DisplayedCode): Workspace {
-  const shown = state.contents.summary
-  return {
-    ...createShippedWorkspace(state),
-    kind: 'archived',
-    // The summary describes the current revision, which shares only the user's progress.
-    mergeSummary: ({ progress, solved, edited }) => ({ ...shown, progress, solved, edited }),
   }
 }
 

@@ -2,7 +2,6 @@
 
 import { fnv1a } from '../../../app/analysis/formats/fnv1a.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getLabRevisionKey } from '../../base/store/lab-revision.ts'
 import { getAnsweredExercise } from '../../base/store/workspaces.ts'
 import { monaco } from './monaco.ts'
 import { createModelUri, parseEditorModelUri } from './typescript/model-uri.ts'
@@ -12,7 +11,6 @@ type Model = monaco.editor.ITextModel
 const models = new Map<string, { model: Model; revision: number; workspace: string | null }>()
 const viewStates = new Map<string, monaco.editor.ICodeEditorViewState | null>()
 let lab: string | null = null
-let labRevisionKey: string | null = null
 
 const getKey = (variant: string, file: string) => `${variant}/${file}`
 
@@ -30,8 +28,7 @@ export function switchEditorModelsToLab(id: string): void {
   const exercise = getAnsweredExercise(labStore.get())
   // The language service caches files by URI, so each answer needs a separate folder.
   const suffix = exercise === null ? '' : `.${fnv1a(exercise)}`
-  if (labRevisionKey === getLabRevisionKey(id) + suffix) return
-  labRevisionKey = getLabRevisionKey(id) + suffix
+  if (lab === id + suffix) return
   for (const { model } of models.values()) model.dispose()
   models.clear()
   viewStates.clear()

@@ -10,7 +10,6 @@ import type { FlashcardFailingRun } from '../../../app/contract/study.ts'
 import { findStoredCheckResult } from '../../../app/model/lab/check-ids.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
-import { getRevisionParam, isRevisionDisplayed } from '../../base/store/lab-revision.ts'
 import { toApiParams } from '../../base/store/run-request.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { showReplayCode } from '../../base/store/temporary-variants.ts'
@@ -51,7 +50,9 @@ export const activeCardStore = createStore<{
   card: { readonly stage: CardController; isRevealed: boolean } | null
   /** Identifies the card that was opened last, which stays the same when its lab is reloaded. */
   question: string
-}>({ card: null, question: '' })
+  /** True if the lab no longer produces the run from which the user made that card. */
+  hasRunChanged: boolean
+}>({ card: null, question: '', hasRunChanged: false })
 
 /** Opens a card. If it refers to a run, it controls the simulation view. */
 export function openFlashcard(
@@ -60,9 +61,9 @@ export function openFlashcard(
   run: FlashcardFailingRun | undefined,
 ): void {
   closeFlashcard()
-  activeCardStore.set({ question: JSON.stringify(text.question) })
-  // The run of a custom card cannot be shown next to another revision's code.
-  if (run !== undefined && !isRevisionDisplayed(run.revision ?? 'current')) return
+  const hasRunChanged = run?.isOutdated === true
+  activeCardStore.set({ question: JSON.stringify(text.question), hasRunChanged })
+  if (hasRunChanged) return
   const controller =
     lab &&
     (run === undefined
@@ -129,15 +130,15 @@ function createLinkedCardController(
 
 /** Creates the controller for a card that the user made from a failed run. */
 function createFailedRunController(
-  { event, check, checkId, ...schedule }: FlashcardFailingRun,
+  cardRun: FlashcardFailingRun,
   { id: lab, checks }: LabDescription,
-) {
+): CardController {
+  const { event, check, checkId, fingerprint, revision: _, isOutdated: __, ...schedule } = cardRun
   const spec = {
     lab,
     history: true,
     ...schedule,
     ...splitFaultList(schedule.faults),
-    ...getRevisionParam(lab),
   }
   const cacheKey = getRunCacheKey(spec)
   const getCurrentRun = () => {
@@ -149,8 +150,16 @@ function createFailedRunController(
   const withRun = (action: (run: QueryableRun, failureRow: number) => void) =>
     void withDisplayedRun(spec, getCurrentRun, (run) => {
       const { variant, exercise, code = {} } = schedule
-      showReplayCode({ lab, variant, code })
       const found = findStoredCheckResult({ check, checkId, exercise }, checks, run.result.checks)
+      // The cards of releases up to 0.9.0 have no fingerprint, but their check must still fail.
+      const isSameRun = fingerprint ? fingerprint === run.result.fingerprint : found?.held === false
+      if (!isSameRun) {
+        closeFlashcard()
+        runStore.clear()
+        activeCardStore.set({ hasRunChanged: true })
+        return
+      }
+      showReplayCode({ lab, variant, code })
       action(run, found?.witness?.event || run.trace.count)
     })
   const controller: CardController = {

@@ -4,7 +4,6 @@ import type { ParsedPredictionQuestion } from '../../../app/content/lesson/parse
 import { getQuestionText } from '../../../app/content/lesson/prediction-questions.ts'
 import type { LessonAnswer } from '../../../app/contract/study.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../create-store.ts'
 
@@ -54,7 +53,6 @@ export function recordPredictionAnswer(
   })
   const saved = {
     lab,
-    ...getRevisionParam(lab),
     question: getQuestionText(question),
     answer: answer && toSavedAnswer(answer),
   }

@@ -15,7 +15,6 @@ import { forgetChosenSettings } from '../../base/store/chosen-settings.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { getLabPosition } from '../../base/store/lab-positions.ts'
-import { getLabRevisionKey } from '../../base/store/lab-revision.ts'
 import { showWindowView } from '../../base/store/window-view.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
@@ -204,14 +203,10 @@ export function findCurrentCaptionIndex(
   return exact < 0 ? captions.findIndex((caption) => caption.at === at) : exact
 }
 
-/** Identifies the lab and revision of the last lesson that was opened. */
-let lessonKey = ''
-
 /** Opens a lesson. The reading position is preserved if the lab is the same. */
 export function openLesson(lab: LabDescription, blocks: readonly MarkdownBlock[]): void {
   const { lab: before, at } = readingPositionStore.get()
-  const isSame = before?.id === lab.id && lessonKey === getLabRevisionKey(lab.id)
-  lessonKey = getLabRevisionKey(lab.id)
+  const isSame = before?.id === lab.id
   lessonBlocks = blocks
   readingPositionStore.set({
     lab,

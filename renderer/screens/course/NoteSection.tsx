@@ -60,10 +60,7 @@ function useNoteContext({ note, address, shownLink, onSelect, onOpen }: NoteSect
     onHeading: (id) => {
       onSelect()
       setTimeout(() =>
-        openLab({ lab, layout: 'read', revision: 'current' }).then(
-          () => showLessonHeading(id),
-          showError,
-        ),
+        openLab({ lab, layout: 'read' }).then(() => showLessonHeading(id), showError),
       )
     },
     sql: (block) => (

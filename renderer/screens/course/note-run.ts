@@ -54,7 +54,7 @@ export function useNoteRun(cue: NoteCue): boolean {
   useEffect(() => {
     const host = new AbortController()
     const leave = () => host.abort()
-    openLab({ lab, layout: 'read', revision: 'current' }, host.signal).catch(showError)
+    openLab({ lab, layout: 'read' }, host.signal).catch(showError)
     // A command that needs Solve or Explore continues on the lab's own page.
     const unsubscribe = labLayoutStore.subscribe(() => {
       if (labLayoutStore.get().layout !== 'read') labStore.set({ isEmbedded: false })

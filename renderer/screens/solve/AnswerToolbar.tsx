@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
+import labRevisions from '../../../resources/lab-revisions.json'
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -134,7 +135,7 @@ function MoreActions({ lab, exercise }: { lab: OpenLabState; exercise: ExerciseD
     saveHandIn({
       lab: contents.summary.id,
       exercise: exercise.alias ?? exercise.id,
-      revision: contents.revisions?.revision ?? 1,
+      revision: (labRevisions as Record<string, number>)[contents.summary.id] ?? 1,
       files: getGradedEdits(lab, exercise.id),
     })
   return (

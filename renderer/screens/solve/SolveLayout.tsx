@@ -120,8 +120,8 @@ function Exercise(props: SolveProps & { contents: LabContents; exercise: Exercis
     },
     stop: () => isBusy && cancelGrading(attempt),
   })
-  // In a current shipped lab, the lesson's section only summarizes the graded exercises.
-  const hasOtherTasks = contents.summary.own || contents.revisions?.archived
+  // In a shipped lab, the lesson's section only summarizes the graded exercises.
+  const hasOtherTasks = contents.summary.own
   const isTaskBeside = taskWidthPx !== null && !showsReference
   const showsSuccess = useWindowSize().height < minHeightWithDetailsPx && isTaskBeside
   const task = (

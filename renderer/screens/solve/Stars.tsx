@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
+import type { ApiResult } from '../../../app/contract/api.ts'
 import type { ExerciseResult } from '../../../app/contract/exercises.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 
 /** The number of seeds that a solution must pass for each star. */
@@ -10,18 +10,26 @@ const stars = [1, 50, 500] as const
 type Results = readonly ExerciseResult[]
 
 /** Loads the user's results for an exercise, and reloads them after each verdict. */
-export function useExerciseResults(lab: string, exercise: string, verdict: object | null): Results {
-  const [results, setResults] = useState<Results>([])
+export function useExerciseResults(
+  lab: string,
+  exercise: string,
+  verdict: object | null,
+): { results: Results; isSolvedEarlier: boolean } {
+  const [loaded, setLoaded] = useState<ApiResult<'exerciseResults'>>()
   useEffect(() => {
     let isCurrent = true
     getRpcClient()
-      .exerciseResults({ lab, ...getRevisionParam(lab) })
-      .then((response) => isCurrent && setResults(response.results), showError)
+      .exerciseResults({ lab })
+      .then((response) => isCurrent && setLoaded(response), showError)
     return () => {
       isCurrent = false
     }
   }, [lab, verdict])
-  return results.filter((result) => result.exercise === exercise)
+  const { results = [], solvedEarlier = [] } = loaded ?? {}
+  return {
+    results: results.filter((result) => result.exercise === exercise),
+    isSolvedEarlier: solvedEarlier.includes(exercise),
+  }
 }
 
 const countPassedSeeds = (results: Results) =>

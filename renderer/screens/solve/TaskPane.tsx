@@ -191,13 +191,10 @@ function Navigation({ state }: { state: ExerciseState }) {
   )
 }
 
-function SolvedLabel({ state: { contents, exercise, results, report } }: { state: ExerciseState }) {
-  // The lab is not loaded again when the exercise is solved, but its results are.
+function SolvedLabel({ state: { results, isSolvedEarlier, report } }: { state: ExerciseState }) {
+  if (isSolvedEarlier) return `· ${t('earlierWork.solved')}`
   const passes = results.filter(({ solved }) => solved)
-  const isSolvedHere = passes.length > 0
-  const isProvisional = isSolvedHere && passes.every(({ provisional }) => provisional)
-  const revision = isSolvedHere ? undefined : contents.solvedElsewhere?.[exercise.id]
-  if (revision !== undefined) return `· ${t('revisions.solvedIn', { revision })}`
+  const isProvisional = passes.length > 0 && passes.every(({ provisional }) => provisional)
   return (
     <span className="solve-solved">
       <Icon name="check" size={14} />

@@ -52,12 +52,11 @@ const quote = (text: string): string =>
   /^(?!#)[\w./=:@%+,#-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 
 /** Returns the command that repeats the failed run with the files in the folder `DIR`. */
-export function formatReproduction({ lab, revision, exercise, verdict }: GradingAttempt): string {
+export function formatReproduction({ lab, exercise, verdict }: GradingAttempt): string {
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict!.failed!
   const { variant } = verdict!
   return [
     ...['orrery', 'run', lab, '--exercise', exercise, '--scenario', scenario, '--seed', `${seed}`],
-    ...(revision === undefined ? [] : ['--revision', `${revision}`]),
     ...(variant === 'pattern' ? [] : ['--variant', variant]),
     ...Object.entries(knobs).flatMap(([id, value]) => ['--set', `${id}=${value}`]),
     ...(withoutScenarioFaults ? ['--no-scenario-faults'] : []),

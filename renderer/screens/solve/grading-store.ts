@@ -5,7 +5,6 @@ import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunCode } from '../../base/store/run-code.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -29,7 +28,6 @@ export type GradingOutcome = ApiEventPayload<'judged'>['verdict']
 
 export interface GradingAttempt {
   readonly lab: string
-  readonly revision?: number
   readonly exercise: string
   /** The user's files at the time of submission. */
   readonly code: FileTextsByName
@@ -47,9 +45,8 @@ export const gradingStore = createStore<{ attempts: ReadonlyMap<string, GradingA
   attempts: new Map(),
 })
 
-type AttemptKey = Pick<GradingAttempt, 'lab' | 'revision' | 'exercise'>
-const getKey = ({ lab, revision, exercise }: AttemptKey) =>
-  revision === undefined ? `${lab}/${exercise}` : `${lab}@${revision}/${exercise}`
+type AttemptKey = Pick<GradingAttempt, 'lab' | 'exercise'>
+const getKey = ({ lab, exercise }: AttemptKey) => `${lab}/${exercise}`
 
 export const isBeingGraded = ({ verdict, problem }: GradingAttempt): boolean =>
   verdict === null && problem === null
@@ -59,7 +56,7 @@ export function findGradingAttempt(
   lab: string,
   exercise: string,
 ): GradingAttempt | null {
-  return attempts.get(getKey({ lab, ...getRevisionParam(lab), exercise })) ?? null
+  return attempts.get(getKey({ lab, exercise })) ?? null
 }
 
 function storeAttempt(answer: GradingAttempt): void {
@@ -81,7 +78,7 @@ function subscribeToGrading(): void {
     if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
   })
   subscribedClient.on('judged', ({ run, verdict }) => {
-    // The user may have opened another lab or revision since the submission.
+    // The user may have opened another lab since the submission.
     const answer =
       [...gradingStore.get().attempts.values()].find(
         (item) => item.run === run && isBeingGraded(item),
@@ -110,7 +107,6 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
   void flushPendingCodeEdits()
   const submitted: GradingAttempt = {
     lab,
-    ...getRevisionParam(lab),
     exercise,
     code,
     run: null,
@@ -126,7 +122,6 @@ export async function submitExercise(exercise: string, seeds?: number): Promise<
       exercise,
       workspace: getExerciseWorkspace(labStore.get(), exercise),
       code: { ...code },
-      ...getRevisionParam(lab),
       ...(seeds === undefined ? {} : { seeds }),
     })
     const answer = current()
@@ -176,11 +171,10 @@ export function isFailedRunOf(attempt: GradingAttempt | null, spec: RunRequest |
   )
 }
 
-function isAnswerOpen({ lab, revision, exercise }: GradingAttempt): boolean {
+function isAnswerOpen({ lab, exercise }: GradingAttempt): boolean {
   const { id, variant, workspace } = labStore.get()
-  const isOpen = id === lab && getRevisionParam(lab).revision === revision
   return (
-    isOpen &&
+    id === lab &&
     variant === userVariant &&
     workspace === getExerciseWorkspace(labStore.get(), exercise)
   )

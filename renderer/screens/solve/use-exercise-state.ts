@@ -39,6 +39,8 @@ export interface ExerciseState {
   readonly solution: LoadedSolution | null
   /** The stored results of all submissions. */
   readonly results: readonly ExerciseResult[]
+  /** True if the exercise is solved, but has not passed on its current starting code. */
+  readonly isSolvedEarlier: boolean
   /** Present if the learner works in another language, which has no `attempt`. */
   readonly program: ProgramState | null
 }
@@ -64,7 +66,11 @@ export function useExerciseState(
     }
   }, [description, exercise, verdict, programReport, hidesFaults])
   const solution = useSolution(lab, exercise.id)
-  const results = useExerciseResults(lab, exercise.id, programReport ?? verdict)
+  const { results, isSolvedEarlier } = useExerciseResults(
+    lab,
+    exercise.id,
+    programReport ?? verdict,
+  )
   return {
     contents,
     exercise,
@@ -72,6 +78,7 @@ export function useExerciseState(
     verdict,
     solution,
     results,
+    isSolvedEarlier,
     program,
     hidesFaults,
     ...derived,

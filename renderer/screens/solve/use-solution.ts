@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { ApiResult } from '../../../app/contract/api.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 
 export interface LoadedSolution extends ApiResult<'exerciseSolution'> {
@@ -15,7 +14,7 @@ export function useSolution(lab: string, exercise: string): LoadedSolution | nul
   useEffect(() => {
     let isCurrent = true
     void getRpcClient()
-      .exerciseSolution({ lab, ...getRevisionParam(lab), exercise })
+      .exerciseSolution({ lab, exercise })
       .catch((error) => ({ changes: [], answer: '', problem: toApiFailure(error).message }))
       .then((solution) => isCurrent && setLoaded({ exercise, solution }))
     return () => {

@@ -11,7 +11,11 @@ import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { useStore } from '../../create-store.ts'
-import { openFlashcard, revealFlashcardAnswer } from '../../panes/lesson/flashcard-playback.ts'
+import {
+  activeCardStore,
+  openFlashcard,
+  revealFlashcardAnswer,
+} from '../../panes/lesson/flashcard-playback.ts'
 import {
   InlineMarkdown,
   type LessonContext,
@@ -46,6 +50,7 @@ interface CardProps {
 export function Flashcard({ card, context, lab, onGraded, canUndo = true, children }: CardProps) {
   const [turned, setTurned] = useState(false)
   const hasRated = useStore(flashcardStore, ({ reviews }) => reviews.length > 0)
+  const hasRunChanged = useStore(activeCardStore, (state) => state.hasRunChanged)
   const box = useRef<HTMLElement>(null)
   const text = useMemo(() => parseCardMarkdown(card), [card])
   // The card's shortcuts need the focus: Space turns it, 1 to 4 grade it, and U undoes the grade.
@@ -82,6 +87,7 @@ export function Flashcard({ card, context, lab, onGraded, canUndo = true, childr
       <p className="card-question">
         <InlineMarkdown inlines={text.question} context={context} />
       </p>
+      {hasRunChanged && <p className="note-reference">{t('earlierWork.cardRunChanged')}</p>}
       <textarea
         rows={3}
         aria-label={t('study.answerPlaceholder')}

@@ -8,7 +8,6 @@ import {
 } from '../../../app/progress/study/spaced-repetition.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
 import { useStore } from '../../create-store.ts'
 import { closeFlashcard } from '../../panes/lesson/flashcard-playback.ts'
 import type { LessonContext } from '../../panes/lesson/MarkdownBlocks.tsx'
@@ -23,7 +22,6 @@ import {
   endReviewRound,
   flashcardStore,
   loadCardsAndReviews,
-  showFlashcard,
 } from './flashcard-store.ts'
 import { NextStepLink } from './NextStepLink.tsx'
 import { WorkedThroughSwitch } from './WorkedThroughSwitch.tsx'
@@ -50,13 +48,9 @@ export function FlashcardPanel({ cards, context, lab }: CardsProps) {
     return <RoundCard round={round} context={context} lab={lab} />
   }
   const stored = loadedCards?.filter((card) => card.lab === id) ?? cards
-  // The loaded cards belong to the current revision, but an archived one has its own.
-  const all = isRevisionDisplayed('current')
-    ? stored
-    : [...cards, ...stored.filter(({ run, source }) => run || source)]
   return (
     <>
-      <CardBrowser cards={all} context={context} lab={lab} />
+      <CardBrowser cards={stored} context={context} lab={lab} />
       <WorkedThroughSwitch />
     </>
   )
@@ -152,9 +146,6 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
         lab={lab}
         onGraded={advance}
       >
-        {card.run && !isRevisionDisplayed(card.run.revision ?? 'current') && (
-          <Button onClick={() => void showFlashcard(card)}>{t('revisions.showCardRun')}</Button>
-        )}
         {(card.run || card.source) && (
           <IconButton
             icon="cross"

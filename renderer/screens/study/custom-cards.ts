@@ -72,6 +72,7 @@ function createDraft(check: CheckResult): StudyCard {
     event,
     check: check.name,
     checkId: check.id,
+    fingerprint: runStore.state.result!.fingerprint,
   }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
   const because = check.witness?.because ?? t('study.conditionNotMet')

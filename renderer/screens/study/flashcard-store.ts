@@ -15,7 +15,7 @@ import { selectScheduledCards } from '../../../app/progress/study/study-progress
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { findGuide } from '../../base/store/chapters.ts'
-import { openLabRevision } from '../../base/store/open-lab.ts'
+import { ensureLabOpen } from '../../base/store/open-lab.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../create-store.ts'
@@ -137,9 +137,7 @@ export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): 
   if (flashcardStore.get().cards === null) await loadCardsAndReviews()
   const guide = findGuide(catalogueStore.get().catalogue, card.lab)
   if (guide) return location.assign(formatGuideUrlHash({ guide: guide.id, tab: 'cards' }))
-  const key = getStudyCardKey(card)
-  const stored = flashcardStore.get().cards?.find((other) => getStudyCardKey(other) === key)
-  await openLabRevision(card.lab, stored?.run?.revision ?? 'current')
+  await ensureLabOpen(card.lab)
   showLessonTab('cards')
 }
 

@@ -12,7 +12,7 @@ import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { getResumeAddress } from '../../base/store/lab-positions.ts'
-import { openLab, openLabRevision } from '../../base/store/open-lab.ts'
+import { ensureLabOpen } from '../../base/store/open-lab.ts'
 import { updatePreferences } from '../../base/store/preferences.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import { formatLabUrlHash, parseLabUrlHash } from '../../base/store/url-state.ts'
@@ -89,11 +89,7 @@ async function openLocation(
   if (location.kind === 'card') return showFlashcard(location)
   const { lab, kind } = location
   if (kind === 'lab') return resumeLab(lab)
-  // Search covers the current revision of each lab, and the edits that the lab opens with.
-  const isShipped =
-    kind === 'text' || kind === 'exercise' || (kind === 'code' && location.variant !== userVariant)
-  if (isShipped) await openLabRevision(lab, 'current')
-  else if (labStore.get().id !== lab || labStore.get().isEmbedded) await openLab({ lab })
+  await ensureLabOpen(lab)
   switch (location.kind) {
     case 'text':
       if (location.part === 'exercises') showLabLayout('solve')

@@ -24,7 +24,6 @@ import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx
 import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
 import { SystemDialogs } from '../../workspace/custom-labs/SystemDialogs.tsx'
 import { SavedReplaysDialog } from '../../workspace/replay/SavedReplays.tsx'
-import { ArchivedRevisionBar } from '../../workspace/revisions/ArchivedRevisionBar.tsx'
 import { useDesktopCommands } from '../desktop/desktop-commands.ts'
 import { FindBar } from '../find/FindBar.tsx'
 import { AboutAndDataDialogs } from './About.tsx'
@@ -62,7 +61,6 @@ export function AppWindow() {
     <TooltipProvider>
       <div className="app">
         <TopBar />
-        <ArchivedRevisionBar />
         <ConsentBar />
         <AnswerBar />
         <main className="app-body">

@@ -37,7 +37,6 @@ import { LessonEnd } from '../../screens/study/LessonEnd.tsx'
 import { LessonNextStep } from '../../screens/study/LessonNextStep.tsx'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { WalkThroughButton } from '../../workspace/live/WalkThroughButton.tsx'
-import { EarlierWorkLinks } from '../../workspace/revisions/EarlierWorkLinks.tsx'
 import '../../panes/lesson/note.css'
 import '../../panes/lesson/lesson-run-anchors.css'
 
@@ -172,7 +171,6 @@ function Lesson(props: {
           {/* The later sentences state the cost, which a prediction often asks about. */}
           <div className="lesson-summary">{summary.summary.split(/(?<=\.) (?=[A-Z])/)[0]}</div>
           <WalkThroughButton />
-          <EarlierWorkLinks contents={contents} />
           <LabProblems
             problems={[...faults, ...(summary.problem ? [summary.problem.message] : [])]}
           />

@@ -50,7 +50,6 @@ import {
   dismissReplayOnNavigation,
   openReplay,
 } from '../../workspace/replay/replay-verification-store.ts'
-import { reportSavedSuggestions } from '../../workspace/revisions/saved-suggestions.ts'
 import { startCachingRuns } from '../../workspace/run-history/finished-runs.ts'
 import { autosaveLastRun, restoreLastRun } from '../../workspace/run-history/last-run.ts'
 import { saveRunToHistory } from '../../workspace/run-history/saved-runs.ts'
@@ -114,7 +113,6 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   dismissReplayOnNavigation()
   installLessonFollowModeListeners()
   loadSavedAnswersOnLabOpen()
-  reportSavedSuggestions()
   autosaveReadingPosition()
   autosaveLastRun()
   watchInputs()
@@ -225,12 +223,8 @@ function getUrlState(): LabUrlState | null {
   const { id, contents, variant, workspace, isEmbedded } = state
   const exercise = getAnsweredExercise(state)
   if (!contents || isEmbedded) return null
-  const { archived, revision, edited = [] } = contents.revisions ?? {}
-  // Without a revision, a reload could open another one that has edits.
-  const isAmbiguous = archived || edited.some((other) => other !== revision)
   const lab = {
     lab: id,
-    ...(isAmbiguous ? { revision } : {}),
     ...(exercise === null ? {} : { exercise }),
     ...(exercise === null && workspace !== getDefaultWorkspace(state) ? { workspace } : {}),
   }

@@ -139,23 +139,16 @@ function describeReason({ reason, stage = 1, target, files: [file = ''] }: CodeB
   }
 }
 
-function describeTarget(
-  backup: CodeBackup,
-  { summary, revisions, challenge }: LabContents,
-): string {
-  const { target, revision, exercise } = backup
-  const isDisplayed = revision === (revisions?.revision ?? 1)
-  const found = isDisplayed
-    ? summary.description?.exercises.find(({ id }) => id === exercise)
-    : undefined
+function describeTarget(backup: CodeBackup, { summary, challenge }: LabContents): string {
+  const { target, exercise } = backup
+  const found = summary.description?.exercises.find(({ id }) => id === exercise)
   const subject = parseStoredWorkspaceName(exercise ?? '')
   const variant = subject.kind !== 'exercise' && subject.variant
-  const place = {
+  return {
     answer: variant
       ? t('editor.editedVariantDescription', { variant: getVariantLabel(variant) })
       : t('exercise.answerTitle', { title: found?.title ?? exercise ?? '' }),
     workspace: challenge ? t('backups.design') : t('backups.labCode'),
     lab: t('backups.labFiles'),
   }[target]
-  return isDisplayed ? place : `${place} · ${t('backups.revision', { revision })}`
 }

@@ -7,7 +7,6 @@ import { updateLabFiles } from '../../base/store/displayed-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { reloadLabFiles } from '../../base/store/file-sync.ts'
 import { labNoticeTopic, labStore } from '../../base/store/lab.ts'
-import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { saveTypedCode } from '../../base/store/save-code.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
@@ -16,7 +15,6 @@ import { showWindowView, windowViewStore } from '../../base/store/window-view.ts
 import { getDefaultWorkspace } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
-import { switchLabRevision } from '../revisions/switch-revision.ts'
 
 /** `stage` is the stage whose passed design the dialog selects first. */
 export const codeBackupsStore = createStore<{ stage: number | undefined }>({ stage: undefined })
@@ -42,8 +40,7 @@ export async function restoreCodeBackup(
   if (!(await saveTypedCode())) return showNotice(t('backups.hasUnsavedChanges'))
   const { replaced } = await getRpcClient().restoreCodeBackup({ lab, id: backup.id })
   if (labStore.get().id !== lab) return
-  if (isRevisionDisplayed(backup.revision)) await reloadLabFiles()
-  else await switchLabRevision(backup.revision)
+  await reloadLabFiles()
   if (backup.target !== 'lab') {
     // The lesson would otherwise switch to the variant of its next paragraph.
     exitLessonFollowMode()

@@ -4,7 +4,6 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../../app/contract/consent.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { getLabRevisionKey, getRevisionParam } from '../../base/store/lab-revision.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../create-store.ts'
@@ -53,7 +52,6 @@ export function startAfterFlashcardConsent(run: ApiParams<'reviewCode'>, start: 
   getRpcClient()
     .reviewCode({
       lab,
-      ...getRevisionParam(lab),
       code,
       definition,
       faults,
@@ -76,7 +74,7 @@ export async function approveConsentRequest({
   await getRpcClient().approveCode({ lab, hashes }).catch(showError)
   if (labStore.get().id !== lab) return
   consentStore.set({ runRequest: null })
-  if (labStore.get().contents?.needsConsent) await openLab({ lab, ...getRevisionParam(lab) })
+  if (labStore.get().contents?.needsConsent) await openLab({ lab })
   onApproved?.()
 }
 
@@ -90,15 +88,14 @@ export function watchImportedCode(): () => void {
     const { id, contents } = labStore.get()
     if (consentStore.get().runRequest?.lab !== id) consentStore.set({ runRequest: null })
     const lab = contents?.needsConsent ? contents.summary.id : null
-    const key = lab && getLabRevisionKey(lab)
-    if (key === reviewed) return
-    reviewed = key
+    if (lab === reviewed) return
+    reviewed = lab
     consentStore.set({ labRequest: null })
     if (lab === null || contents === null) return
     getRpcClient()
-      .reviewCode({ lab, ...getRevisionParam(lab) })
+      .reviewCode({ lab })
       .then(({ files }) => {
-        if (reviewed !== key || files.length === 0) return
+        if (reviewed !== lab || files.length === 0) return
         consentStore.set({ labRequest: createLabRequest(lab, contents.summary.title, files) })
       }, showError)
   }
@@ -119,16 +116,15 @@ function createLabRequest(
 }
 
 async function discardEdits(lab: string, files: readonly FileAwaitingApproval[]): Promise<void> {
-  const target = { lab, ...getRevisionParam(lab) }
   const results = await Promise.all(
     files.map(async ({ file, exercise }) => {
-      const workspace = { ...target, ...(exercise !== undefined && { exercise }) }
+      const workspace = { lab, ...(exercise !== undefined && { exercise }) }
       const { removed } = await getRpcClient().resetFile({ ...workspace, file })
       return Object.entries(removed).map(([file, text]) => ({ ...workspace, file, text }))
     }),
   )
   const reopen = async () => {
-    if (labStore.get().id === lab) await openLab(target)
+    if (labStore.get().id === lab) await openLab({ lab })
   }
   const undo = async () => {
     await Promise.all(results.flat().map((removed) => getRpcClient().saveFile(removed)))

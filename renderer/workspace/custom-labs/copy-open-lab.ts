@@ -7,7 +7,6 @@ import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
 import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { isCodeLocked } from '../../base/store/locked-variant.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { getRpcClient, showNotice } from '../../base/store/rpc-client-and-notices.ts'
@@ -33,7 +32,6 @@ export async function copyOpenLab(): Promise<string | null> {
   if (!(await saveTypedCode())) throw new Error(t('own.unsavedBeforeCopy'))
   const { lab, folder } = await getRpcClient().copyLab({
     lab: id,
-    ...getRevisionParam(id),
     keepsWorkspaces: true,
   })
   await reloadCatalogue()

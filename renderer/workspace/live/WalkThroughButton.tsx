@@ -12,10 +12,7 @@ const settings = import.meta.glob<{ steps?: unknown }>('../../../patterns/*/live
 
 /** Links a lesson or a note to the live walk-through of its lab, if the lab has one. */
 export function WalkThroughButton() {
-  const lab = useStore(
-    labStore,
-    ({ contents }) => !contents?.revisions?.archived && contents?.summary.id,
-  )
+  const lab = useStore(labStore, ({ contents }) => contents?.summary.id)
   if (settings[`../../../patterns/${lab}/live.json`]?.steps === undefined) return null
   return (
     <Button

@@ -13,7 +13,6 @@ import type {
 import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trace.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { isRevisionDisplayed, labRevisionStore } from '../../base/store/lab-revision.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { createStore, type Store } from '../../create-store.ts'
@@ -222,9 +221,7 @@ export class FinishedRunCache {
   #publish(all: readonly RunRecord[], displayedId: number | null): void {
     this.#all = all
     this.store.set({
-      runs: all.filter(
-        ({ spec }) => spec.lab === this.#lab && isRevisionDisplayed(spec.revision ?? 'current'),
-      ),
+      runs: all.filter(({ spec }) => spec.lab === this.#lab),
       evictedTitles: this.#evicted.filter(({ lab }) => lab === this.#lab).map(({ title }) => title),
       displayedId,
     })
@@ -291,11 +288,6 @@ export class FinishedRunCache {
     this.#publish(this.#all, null)
   }
 
-  /** Publishes the runs again, after the displayed revision of the lab has become known. */
-  refresh(): void {
-    this.#publish(this.#all, this.state.displayedId)
-  }
-
   /** The run and row that were displayed when the user last left the open lab. */
   get lastViewed(): LastViewed | undefined {
     return this.#lastViewed.get(this.#lab)
@@ -313,6 +305,5 @@ export function startCachingRuns(onFinished: (run: RunRecord) => void): void {
   }
   syncLab()
   labStore.subscribe(syncLab)
-  labRevisionStore.subscribe(() => finishedRunCache.refresh())
   finishedRunCache.watch(onFinished)
 }

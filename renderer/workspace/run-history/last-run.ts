@@ -11,7 +11,6 @@ import { joinFaultList, splitFaultList } from '../../../app/model/protocol/input
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { type LabState, labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
-import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { preferencesStore, updatePreferences } from '../../base/store/preferences.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -55,11 +54,9 @@ function toSavedSettings(variant: string, source: RunRequest | NextRunSettings):
 
 /** Returns the state to save. It has no run unless the displayed one can be repeated safely. */
 function captureState(lab: LabState, settings: NextRunSettings, run: RunState): LastLabState {
-  const { contents, variant, workspace } = lab
+  const { variant, workspace } = lab
   const { spec, result, cursorRow: row } = run
-  const revision = contents?.revisions?.revision ?? null
   const state = {
-    revision,
     workspace,
     exercise: getAnsweredExercise(lab),
     next: toSavedSettings(variant, settings),
@@ -137,15 +134,14 @@ function getSavedWorkspace({ workspace, exercise }: LastLabState): WorkspaceId {
   return isUsable ? saved : getDefaultWorkspace(state)
 }
 
-/** Returns whether a saved state belongs to the open revision and agrees with the URL. */
+/** Returns whether a saved state agrees with the URL. */
 function matchesAddress(saved: LastLabState, address: LabUrlState): boolean {
-  const { revision, next } = saved
+  const { next } = saved
   const { variant = next.variant, scenario = next.scenario, seed = next.seed } = address
   // An address that names a variant also determines the workspace, and Read shows no answers.
   const isInRead = labLayoutStore.get().layout === 'read'
   const isDetermined = address.exercise || address.workspace || address.variant || isInRead
   return (
-    revision === (labStore.get().contents?.revisions?.revision ?? null) &&
     (!isDetermined || getSavedWorkspace(saved) === labStore.get().workspace) &&
     variant === next.variant &&
     scenario === next.scenario &&
@@ -204,8 +200,11 @@ async function withCodeFromHistory(
   const { lab } = request
   const entry = (await client.pastRuns({ lab })).runs.find((run) => run.fingerprint === fingerprint)
   if (entry === undefined) return null
-  const { variant, code } = (await client.readReplay({ at: entry.at })).replay
-  const { files } = await client.reviewCode({ lab, ...getRevisionParam(lab), variant, code })
+  const { replay, labChanged } = await client.readReplay({ at: entry.at })
+  // The code may have been written for other services than the lab now has.
+  if (labChanged) return null
+  const { variant, code } = replay
+  const { files } = await client.reviewCode({ lab, variant, code })
   if (files.length > 0) return null
   return { ...request, base: variant, code }
 }

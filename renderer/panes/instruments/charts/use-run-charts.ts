@@ -110,16 +110,12 @@ function findActiveRange(
   return { fromMs: firstMs - marginMs, toMs: lastMs + marginMs }
 }
 
-/**
- * Returns undefined for an archived revision, in which the names can mean something else. `variant`
- * can select the charts of an exercise's own system.
- */
+/** `variant` can select the charts of an exercise's own system. */
 export function findLabCharts(
   lab: string | undefined,
   contents: LabContents | null,
   variant?: string,
 ): LabCharts | undefined {
-  if (contents?.revisions?.archived) return undefined
   const exercise = contents?.summary.description?.exercises.find(({ id }) => id === variant)
   const subfolder = exercise?.system ? `/${getSystemFolder(exercise.id)}` : ''
   return chartFiles[

@@ -40,9 +40,8 @@ function listen(): void {
 
 /** Returns the fields of a request that determine its lab and its code. */
 function selectProgram(request: RunRequest) {
-  const { lab, revision, definition, isDefinitionComplete, variant, workspace, base, code } =
-    request
-  return { lab, revision, definition, isDefinitionComplete, variant, workspace, base, code }
+  const { lab, definition, isDefinitionComplete, variant, workspace, base, code } = request
+  return { lab, definition, isDefinitionComplete, variant, workspace, base, code }
 }
 
 /** Runs all of the lab's comparisons with the seed and code of the given run. */

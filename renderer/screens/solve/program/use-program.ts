@@ -20,7 +20,7 @@ const pollMs = 1_500
 
 /** `program` is null if the exercise is solved in TypeScript. */
 export function useProgram(
-  { summary: { id: lab }, revisions }: LabContents,
+  { summary: { id: lab } }: LabContents,
   exercise: string,
 ): { offersLanguages: boolean; program: ProgramState | null } {
   const [opened, setOpened] = useState<OpenedStarter | null>(null)
@@ -33,7 +33,7 @@ export function useProgram(
       isCurrent = false
     }
   }, [lab, exercise])
-  const offersLanguages = opened?.contract.exercise === exercise && !revisions?.archived
+  const offersLanguages = opened?.contract.exercise === exercise
   const preferred = useStore(preferencesStore, (preferences) => preferences.programLanguage)
   const language = offersLanguages ? preferred : null
 
