@@ -13,8 +13,8 @@ import { entryTypes, type JsonLinesEntryType } from './entry-types.ts'
 
 /** Returns the readable part of a file that should hold a JSON object, or null if there is none. */
 export function readJsonObject(bytes: Buffer): JsonObject | null {
-  const { value, lost, hasWrongEncoding } = decodeLooseJson(bytes)
-  if (hasWrongEncoding || !isJsonObject(value)) return null
+  const { value, lost } = decodeLooseJson(bytes)
+  if (!isJsonObject(value)) return null
   return lost.length > 0 && Object.keys(value).length === 0 ? null : value
 }
 

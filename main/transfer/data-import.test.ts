@@ -63,6 +63,14 @@ function createFolder(files: Files = {}, hook?: BeforeImportHook) {
   return { folder, writer, handlers, caller, preview, applyBatch, importAll, exportAll, read }
 }
 
+test('import: a JSON file in another encoding is never merged', async () => {
+  const [mine, theirs] = ['{"a":{}}', latin1('{"Größe":{}}')]
+  const { bytes } = await createFolder({ 'answers.json': theirs }).exportAll()
+  const target = createFolder({ 'answers.json': mine })
+  await target.importAll(bytes)
+  expect(target.read('answers.json')).toBe(mine)
+})
+
 test('import: every kind of file makes the round trip byte for byte', async () => {
   const files = {
     'answers.json': latin1('{"retry":{"Größe?":{"said":"a","shown":null}}}'),

@@ -10,7 +10,7 @@ import {
 import type { ImportConflictChoice, ImportedFileChange } from '../../app/contract/import-export.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
-import { isJsonObject } from '../storage/decode-damaged-files.ts'
+import { decodeLooseJson, isJsonObject } from '../storage/decode-damaged-files.ts'
 import { findStoredInputs } from '../storage/find-stored-inputs.ts'
 import {
   chooseLines,
@@ -73,7 +73,9 @@ function planWithChoice(
     const importedObject = readJsonObject(imported)
     if (importedObject === null) return null
     const existingObject = existing === null ? null : readJsonObject(existing)
-    if (existingObject !== null) {
+    // Merging a file that cannot be decoded would store replacement characters.
+    if (existing !== null && decodeLooseJson(imported).hasWrongEncoding) return null
+    if (existingObject !== null && !decodeLooseJson(existing!).hasWrongEncoding) {
       const merged = mergeJsonObjects(file, existingObject, importedObject, onConflict ?? 'replace')
       if (isDeepStrictEqual(merged, existingObject)) return unchanged
       const content = Buffer.from(`${JSON.stringify(merged, null, 2)}\n`)
