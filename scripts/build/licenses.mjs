@@ -9,7 +9,14 @@ import path from 'node:path'
 const isFont = (name) => name.startsWith('@fontsource')
 
 /** These packages are bundled outside the renderer, so its build does not list all of them. */
-const bundledOutsideRenderer = ['@exodus/bytes', 'diff', 'papaparse', 'pend', 'yaml']
+const bundledOutsideRenderer = [
+  '@exodus/bytes',
+  'diff',
+  'jsonc-parser',
+  'papaparse',
+  'pend',
+  'yaml',
+]
 
 const apacheLicenseFile = 'scripts/build/apache-2.0.txt'
 

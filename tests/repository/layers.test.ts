@@ -47,7 +47,7 @@ const layers: readonly Layer[] = [
   {
     files: 'app/analysis/formats/',
     from: ['app/'],
-    packages: ['@exodus/bytes', 'fflate', 'papaparse'],
+    packages: ['@exodus/bytes', 'fflate', 'jsonc-parser', 'papaparse'],
   },
   { files: 'app/analysis/stepping/', from: ['app/'], packages: ['diff'] },
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },

@@ -1,4 +1,5 @@
 /** Parses hand-edited JSON and recovers as many entries as possible. */
+import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser'
 
 /** The parsed value, and excerpts of the parts that were skipped. */
 export interface LenientJsonResult {
@@ -9,126 +10,72 @@ export interface LenientJsonResult {
   readonly isStrict: boolean
 }
 
-/**
- * Matches whitespace, a comment, a string, punctuation, a bare word, or an unterminated string. An
- * unterminated token consumes all that it can, which keeps tokenizing fast for any input.
- */
-const tokens = /\s+|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|"(?:[^"\\\n]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+|".*/g
-const isBlank = (token: string) => /^(\s|\/[/*])/.test(token)
-const isOpenString = (token: string) => /^"/.test(token) && !/^"(?:[^"\\]|\\.)*"$/.test(token)
-/** Limits recursion. Hand-written JSON is never nested this deeply. */
-const maxDepth = 200
-
 /** Parses JSON that can contain comments, extra or missing commas, and damaged or missing parts. */
 export function parseLenientJson(text: string): LenientJsonResult {
   try {
     return { value: JSON.parse(text), lost: [], isStrict: true }
   } catch {
-    const parser = new LenientParser((text.match(tokens) ?? []).filter((token) => !isBlank(token)))
-    const value = parser.value(0)
-    parser.end()
-    return { value, lost: parser.lost, isStrict: false }
+    return { ...recover(text), isStrict: false }
   }
 }
 
-function isValidString(token: string): boolean {
+function recover(original: string): Omit<LenientJsonResult, 'isStrict'> {
   try {
-    return typeof JSON.parse(token) === 'string'
-  } catch {
-    return false
+    // Mail programs and web pages indent with no-break spaces.
+    const text = replaceErrors(original, /InvalidSymbol/, (token) => token.replace(/\s/g, ' '))
+    const losses = parse(text).errors.filter((error) => !isCommaError(text, error))
+    // The parser would return the readable part of a damaged string or number as its value.
+    const damagedValue = /EndOf(String|Number)|Invalid(Unicode|EscapeCharacter|Character)/
+    const { root } = parse(replaceErrors(text, damagedValue, () => ','))
+    const lost = new Set(losses.map((error) => quoteError(text, error)))
+    return { value: root && toValue(root), lost: [...lost] }
+  } catch (error) {
+    // The parser is recursive, so very deep nesting overflows the stack.
+    if (error instanceof RangeError) return { value: undefined, lost: ['its nested values'] }
+    throw error
   }
 }
 
-class LenientParser {
-  readonly lost: string[] = []
-  readonly #tokens: readonly string[]
-  #position = 0
+function parse(text: string): { root: Node | undefined; errors: ParseError[] } {
+  const errors: ParseError[] = []
+  const root = parseTree(text, errors, { allowTrailingComma: true, allowEmptyContent: true })
+  return { root, errors }
+}
 
-  constructor(tokens: readonly string[]) {
-    this.#tokens = tokens
+/** Replaces each token that has an error of the given kind. */
+function replaceErrors(text: string, kind: RegExp, replace: (token: string) => string): string {
+  let result = ''
+  let end = 0
+  for (const { error, offset, length } of parse(text).errors) {
+    if (!kind.test(printParseErrorCode(error))) continue
+    result += text.slice(end, offset) + replace(text.slice(offset, offset + length))
+    end = offset + length
   }
+  return result + text.slice(end)
+}
 
-  get #next(): string | undefined {
-    return this.#tokens[this.#position]
-  }
+/** A missing or an extra comma loses nothing. */
+function isCommaError(text: string, { error, offset }: ParseError): boolean {
+  if (printParseErrorCode(error) === 'CommaExpected') return true
+  const extraComma = /(?<=[,[{]\s*),/y
+  extraComma.lastIndex = offset
+  return printParseErrorCode(error) !== 'ColonExpected' && extraComma.test(text)
+}
 
-  /** Returns undefined if the next token does not start a value. The caller records the loss. */
-  value(depth: number): unknown {
-    const token = this.#next
-    if (token === undefined || /^[}\],:]/.test(token) || depth > maxDepth) return undefined
-    if (token === '{' || token === '[') {
-      this.#position++
-      return token === '{' ? this.#parseObject(depth) : this.#parseArray(depth)
-    }
-    try {
-      const value: unknown = JSON.parse(token)
-      this.#position++
-      return value
-    } catch {
-      return undefined
-    }
-  }
+const excerptRadius = 30
 
-  /** Records any trailing input as lost. */
-  end(): void {
-    if (this.#next !== undefined) this.#recordLoss(this.#position, this.#tokens.length)
-  }
+/** Quotes the part of the line that surrounds an error. */
+function quoteError(text: string, { offset }: ParseError): string {
+  if (offset === text.length) return 'its end'
+  const before = text.slice(Math.max(0, offset - excerptRadius), offset).split('\n')
+  const after = text.slice(offset, offset + excerptRadius).split('\n')
+  return `“${`${before.at(-1)}${after[0]}`.trim()}”`
+}
 
-  #parseObject(depth: number): Record<string, unknown> {
-    const entries: [string, unknown][] = []
-    this.#forEachElement('}', () => {
-      const [name = '', colon] = this.#tokens.slice(this.#position, this.#position + 2)
-      if (!isValidString(name) || colon !== ':') return false
-      this.#position += 2
-      const value = this.value(depth + 1)
-      if (value !== undefined) entries.push([JSON.parse(name), value])
-      return value !== undefined
-    })
-    return Object.fromEntries(entries)
-  }
-
-  #parseArray(depth: number): unknown[] {
-    const items: unknown[] = []
-    this.#forEachElement(']', () => {
-      const value = this.value(depth + 1)
-      if (value !== undefined) items.push(value)
-      return value !== undefined
-    })
-    return items
-  }
-
-  /**
-   * Calls `read` for each element up to the closing token. If `read` fails, skips to the next
-   * element.
-   */
-  #forEachElement(end: string, read: () => boolean): void {
-    while (this.#next !== end) {
-      if (this.#next === undefined) {
-        this.lost.push('its end')
-        return
-      }
-      const start = this.#position
-      if (this.#next === ',') this.#position++
-      else if (!read()) this.#skip(start, end)
-    }
-    this.#position++
-  }
-
-  #skip(start: number, end: string): void {
-    for (let open = 0; this.#next !== undefined; this.#position++) {
-      if (open === 0 && (this.#next === ',' || this.#next === end)) break
-      if (/^[{[]$/.test(this.#next)) open++
-      else if (/^[}\]]$/.test(this.#next)) open--
-      else if (isOpenString(this.#next)) {
-        // The unterminated string has consumed the comma at the end of its line.
-        this.#position++
-        break
-      }
-    }
-    this.#recordLoss(start, this.#position)
-  }
-
-  #recordLoss(from: number, to: number): void {
-    this.lost.push(`“${this.#tokens.slice(from, to).join(' ').slice(0, 60)}”`)
-  }
+/** Omits a key whose value is missing. */
+function toValue({ type, value, children = [] }: Node): unknown {
+  if (type === 'array') return children.map(toValue)
+  if (type !== 'object') return value
+  const entries = children.map((property) => property.children!.map(toValue))
+  return Object.fromEntries(entries.filter((entry) => entry.length === 2) as [string, unknown][])
 }

@@ -117,7 +117,7 @@ test('accepts a hand-edited file and identifies the damage in a broken one', () 
   expect(byHand.length).toBeGreaterThan(text.length + 9)
   expect(read(byHand)).toEqual(makeReplay(fullSpec))
   expect(read(text.replace('"seed": 7', '"seed": seven'))).toBe(
-    'This replay is damaged: “"seed" : seven” cannot be parsed.',
+    'This replay is damaged: “"seed": seven,” cannot be parsed.',
   )
   expect(read(text.slice(0, -20))).toBe('This replay is damaged: its end cannot be parsed.')
 })
