@@ -26,6 +26,12 @@ test('export format: earlier releases still find the readable text of other enco
   expect(decodeExport(exported)).toEqual(files)
 })
 
+test('export format: U+FEFF within a text is kept', () => {
+  const text = '\uFEFFa\n\uFEFFö'
+  const files = decodeExport(Buffer.from(wrap({ files: { 'notes/a.md': text } })))
+  expect(files.get('notes/a.md')).toEqual(Buffer.from(text))
+})
+
 test.each([
   ['a byte order mark', (text: string) => Buffer.from(`\uFEFF${text}`)],
   ['UTF-16LE', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
@@ -46,6 +52,7 @@ test.each([
   ['{} {}', 'line 1, column 4: expected the end of the file'],
   ['['.repeat(100_000), 'nested more than 100 levels deep'],
   [Buffer.from('{"a": "Köln"}', 'latin1'), 'line 1, column 9: the text is not valid UTF-8'],
+  [Buffer.from('{}', 'utf16le'), 'UTF-16 without a byte order mark. Save the file as UTF-8.'],
   ['null', 'not an Orrery data export'],
   ['{"orrery": 1, "lab": "retry"}', 'not an Orrery data export'],
   [wrap({ format: 2 }), 'has format 2, but this version of Orrery reads only format 1'],

@@ -1,6 +1,7 @@
 /**
  * A JSON parser for export files. `JSON.parse` does not report the position of every error, ignores
  * duplicate keys, and cannot read a document that is longer than the longest string.
+ * Streaming libraries are far slower on escaped text, lose U+FEFF, or ignore duplicate keys too.
  */
 import { isUtf8 } from 'node:buffer'
 

@@ -47,14 +47,17 @@ export function readUserText(name: string, bytes: Uint8Array): string {
 }
 
 const excerptLength = 40
+/** A whole export can be longer than the longest string. */
+const maxSearchBytes = 256 << 20
 
 function describeCause(bytes: Uint8Array): string {
   if (isUnmarkedUtf16(bytes)) return 'appears to be UTF-16 without a byte order mark'
+  const cause = `is not valid ${getTextEncoding(bytes) === 'utf-8' ? 'UTF-8' : 'UTF-16'}`
+  if (bytes.length > maxSearchBytes) return cause
   const lines = decodeDamagedText(bytes).split('\n')
   const index = lines.findIndex((line) => line.includes('\uFFFD'))
   const line = lines[index] ?? ''
   const from = Math.max(0, line.indexOf('\uFFFD') - excerptLength / 2)
   const excerpt = line.slice(from, from + excerptLength).replace(/\p{Cc}/gu, ' ')
-  const encoding = getTextEncoding(bytes) === 'utf-8' ? 'UTF-8' : 'UTF-16'
-  return `is not valid ${encoding}. Line ${index + 1} would be read as “${excerpt.trim()}”`
+  return `${cause}. Line ${index + 1} would be read as “${excerpt.trim()}”`
 }
