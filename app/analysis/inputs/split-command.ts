@@ -4,6 +4,8 @@
  *
  *     $'"Hi\u0021"'
  *     ^"^\^"Hi^!^\^"^"
+ *
+ * Libraries that split shell words know nothing of cmd.exe, and misread some browsers' escapes.
  */
 
 export interface QuotingProblem {
