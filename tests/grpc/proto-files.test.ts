@@ -1,16 +1,23 @@
-/** Compares Orrery's reading of `.proto` files with those of grpcurl and `@bufbuild/protobuf`. */
+/** Compares Orrery's reading of `.proto` files with those of protoc and `@bufbuild/protobuf`. */
+import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fromBinary, fromJson, type JsonValue, toBinary, toJson } from '@bufbuild/protobuf'
 import { fileDesc } from '@bufbuild/protobuf/codegenv2'
-import { FileDescriptorProtoSchema, FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt'
+import {
+  type FileDescriptorProto,
+  FileDescriptorProtoSchema,
+  FileDescriptorSetSchema,
+} from '@bufbuild/protobuf/wkt'
 import { describe, expect, test } from 'vitest'
 import { decodeMessage } from '../../app/model/protobuf/decode-message.ts'
 import { encodeFileDescriptor } from '../../app/model/protobuf/encode-descriptor.ts'
+import { generateModule } from '../../app/model/protobuf/generate-module.ts'
 import { parseProto } from '../../app/model/protobuf/parse-proto.ts'
 import { ProtoError, type ProtoFile } from '../../app/model/protobuf/proto-types.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { grpcurlFolder, runGrpcurl } from './grpcurl.ts'
+import { invalidFiles, toSource, unsupportedFiles, validFiles } from './proto-cases.ts'
+import { protocProgram } from './protoc.ts'
 
 const sample = `syntax = "proto3";
 package shop.v1;
@@ -35,38 +42,31 @@ service Shop {
 const file = parseProto(sample) as ProtoFile
 const descriptor = Buffer.from(encodeFileDescriptor('test.proto', file), 'latin1')
 
-/** The second line of each file is its first declaration. */
-const toSource = (body: string): string => `syntax = "proto3";\n${body}\n`
-const mistakes: [body: string, line: number, message: string][] = [
-  ['message A {\nuint32 a = 1;\nuint32 b = 1;\n}', 4, '`a` on line 3 already has the number 1'],
-  ['message A {\nreserved 5;\nstring note = 5;\n}', 4, 'the number 5 is reserved'],
-  ['message A {\nreserved "a";\nstring a = 5;\n}', 4, 'the name `a` is reserved'],
-  ['message A {\nuint32 a = 1;\nstring a = 2;\n}', 4, 'conflicts with `a` on line 3'],
-  ['message A {\nuint32 a_b = 1;\nstring aB = 2;\n}', 4, 'conflicts with `a_b`'],
-  ['message A {\nnumber a = 1;\n}', 3, 'the type `number` is not defined'],
-  ['message A {\nuint32 a = 0;\n}', 3, 'Use a number from 1'],
-  ['message A {\nuint32 a = 19000;\n}', 3, 'except for 19000'],
-  ['message A {\nuint32 a;\n}', 3, 'expected `=` after `a`'],
-  ['message A {\na: string = 1;\n}', 3, 'expected a field name'],
-  ['message A {\nrequired string a = 1;\n}', 3, 'no required fields'],
-  ['message A {\nreserved 1 to 5;\nreserved 5;\n}', 4, 'reserved twice'],
-  ['message A {}\nmessage A {}', 3, 'conflicts with `A`'],
-  ['enum E {\nONE = 1;\n}', 3, 'must have the number 0'],
-  ['message A {}\nservice S {\nrpc M(A) returns (B);\n}', 4, 'the type `B` is not defined'],
-  ['message A {}\nservice S {\nrpc M(string) returns (A);\n}', 4, 'Wrap it in a message'],
-]
-
-test.each([
-  ...mistakes,
-  ['message A {\nuint32 a = 1\n\nuint32 b = 2;\n}', 3, 'expected `;` after `1`'],
-  ['message A {\nuint32 a = 1;\n', 2, 'is never closed'],
-  ['import "other.proto";', 2, 'does not support `import`'],
-  ['message A {\nmap<string, A> a = 1;\n}', 3, 'does not support `map`'],
-  ['message A {\nstring a = 1 [json_name = "b"];\n}', 3, 'options in brackets'],
-])('rejects %j', (body, line, message) => {
+test.each([...invalidFiles, ...unsupportedFiles])('rejects %j', (body, line, message) => {
   const error = parseProto(toSource(body))
   expect(error).toBeInstanceOf(ProtoError)
   expect(error).toMatchObject({ line, message: expect.stringContaining(message) })
+})
+
+test.each(validFiles)('accepts %j', (body) => {
+  expect(parseProto(toSource(body))).not.toBeInstanceOf(ProtoError)
+})
+
+test('the work of generating a module grows linearly with the number of messages', () => {
+  const countVisits = (size: number): number => {
+    const messages = Array.from({ length: size }, (_, at) => `message M${at} { M0 m = 1; }`)
+    const parsed = parseProto(toSource(messages.join('\n'))) as ProtoFile
+    let visits = 0
+    const counted = new Proxy(parsed.messages, {
+      get(list, key) {
+        visits++
+        return Reflect.get(list, key)
+      },
+    })
+    generateModule('a.proto', { ...parsed, messages: counted })
+    return visits
+  }
+  expect(countVisits(400)).toBeLessThanOrEqual(4 * countVisits(100))
 })
 
 test('reports every truncated file as a mistake or accepts it', () => {
@@ -93,27 +93,30 @@ test('decodes a message as the library does, and shows unknown fields', () => {
   expect(decode(bytes.slice(0, -1))).toBeNull()
 })
 
-describe.skipIf(!grpcurlFolder)('grpcurl', () => {
-  async function compile(source: string): Promise<{ output: string; protoset: string }> {
-    const folder = createTestFolder('orrery-proto-')
-    const protoset = path.join(folder, 'test.protoset')
-    writeFileSync(path.join(folder, 'test.proto'), source)
-    const flags = ['-import-path', folder, '-proto', 'test.proto', '-protoset-out', protoset]
-    return { output: await runGrpcurl(...flags, 'describe'), protoset }
+describe.skipIf(!protocProgram)('protoc', () => {
+  /** Returns the descriptor, or undefined if protoc rejects the file. */
+  function compile(source: string): FileDescriptorProto | undefined {
+    const cwd = createTestFolder('orrery-proto-')
+    writeFileSync(path.join(cwd, 'test.proto'), source)
+    if (spawnSync(protocProgram!, ['-otest.protoset', 'test.proto'], { cwd }).status !== 0) return
+    const protoset = readFileSync(path.join(cwd, 'test.protoset'))
+    return fromBinary(FileDescriptorSetSchema, protoset).file[0]
   }
 
-  test('builds the same descriptor', async () => {
-    const { protoset } = await compile(sample)
-    const [theirs] = fromBinary(FileDescriptorSetSchema, readFileSync(protoset)).file
-    // The runtime derives the JSON names, so generated code omits them.
-    const normalize = (proto: typeof theirs): unknown =>
-      JSON.parse(JSON.stringify(toJson(FileDescriptorProtoSchema, proto!)), (key, value) =>
-        key === 'jsonName' || key === 'sourceCodeInfo' ? undefined : value,
-      )
-    expect(normalize(fromBinary(FileDescriptorProtoSchema, descriptor))).toEqual(normalize(theirs))
+  /** The runtime derives the JSON names, and Orrery ignores the options. */
+  const normalize = (proto: FileDescriptorProto): unknown =>
+    JSON.parse(JSON.stringify(toJson(FileDescriptorProtoSchema, proto)), (key, value) =>
+      key === 'jsonName' || key === 'options' ? undefined : value,
+    )
+
+  test.each([sample, ...validFiles])('builds the same descriptor for %j', (body) => {
+    const ours = encodeFileDescriptor('test.proto', parseProto(toSource(body)) as ProtoFile)
+    expect(normalize(fromBinary(FileDescriptorProtoSchema, Buffer.from(ours, 'latin1')))).toEqual(
+      normalize(compile(toSource(body))!),
+    )
   })
 
-  test.each(mistakes)('rejects %j on the same line', async (body, line) => {
-    expect((await compile(toSource(body))).output).toContain(`test.proto:${line}:`)
+  test('rejects the invalid files too', () => {
+    expect(invalidFiles.filter(([body]) => compile(toSource(body)))).toEqual([])
   })
 })

@@ -6,6 +6,7 @@ import { devDependencies } from '../../package.json' with { type: 'json' }
 import { redisInstallation } from '../components/redis-server.ts'
 import { electronBinary, missingDesktopReason } from '../e2e/electron.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { protocProgram } from '../grpc/protoc.ts'
 import { hasKafka } from '../kafka/private-kafka.ts'
 import { hasClients } from '../live/run-shell.ts'
 import { hasServers } from '../servers/existing-servers.ts'
@@ -21,6 +22,7 @@ test.runIf(isStrict)('every server and client is installed', () => {
     'RabbitMQ 4': process.env.ORRERY_RABBITMQ_4,
     Kafka: hasKafka,
     'Compose and Node.js for exported projects': process.env.ORRERY_PROJECT_TOOLS,
+    protoc: protocProgram,
     grpcurl: process.env.ORRERY_GRPCURL,
     'the clients of live runs': hasClients,
     'Python, Go, and Java for the starters': starterLanguages.every(hasToolchain),

@@ -5,6 +5,7 @@
 import {
   findEnum,
   isScalarType,
+  listSyntheticOneofs,
   type ProtoEnum,
   type ProtoField,
   type ProtoFile,
@@ -30,20 +31,20 @@ export function encodeFileDescriptor(name: string, file: ProtoFile): string {
 
 function encodeMessageType(file: ProtoFile, message: ProtoMessage): string {
   const { name, fields, messages, enums, reserved } = message
-  // Each optional field is the only member of a synthetic oneof.
   const optional = fields.filter(({ label }) => label === 'optional')
+  const oneofIndexes = new Map(optional.map((field, index) => [field, index]))
   return encodeMessage({
     1: name,
-    2: fields.map((field) => encodeField(file, field, optional.indexOf(field))),
+    2: fields.map((field) => encodeField(file, field, oneofIndexes.get(field))),
     3: messages.map((nested) => encodeMessageType(file, nested)),
     4: enums.map(encodeEnum),
-    8: optional.map((field) => encodeMessage({ 1: `_${field.name}` })),
+    8: listSyntheticOneofs(message).map((oneof) => encodeMessage({ 1: oneof.name })),
     9: reserved.ranges.map(({ first, last }) => encodeMessage({ 1: first, 2: last + 1 })),
     10: reserved.names,
   })
 }
 
-function encodeField(file: ProtoFile, field: ProtoField, oneofIndex: number): string {
+function encodeField(file: ProtoFile, field: ProtoField, oneofIndex?: number): string {
   const { name, number, label, type } = field
   const declaredType = typeNumbers[findEnum(file, type) ? 'enum' : 'message']
   return encodeMessage({

@@ -1,9 +1,12 @@
 /**
  * Parses a `.proto` file in the syntax proto3. Whatever Orrery does not support is an error, so an
- * accepted file means what it means to protoc.
+ * accepted file means what it means to protoc. The libraries that parse this format accept
+ * many invalid files, and report no line for a reused number or an undefined type.
  */
 import { ProtoTokens } from './proto-tokens.ts'
 import {
+  listEnums,
+  listMessages,
   type MethodSide,
   type ProtoEnum,
   ProtoError,
@@ -29,6 +32,11 @@ const unsupportedKeywords: ReadonlyMap<string | undefined, string> = new Map([
   ['required', 'proto3 has no required fields. Remove `required`, and test the value in code'],
 ])
 
+/** The options of a file configure the generators of other languages, so they are ignored. */
+const textOptions =
+  /^(go_package|java_(package|outer_classname)|csharp_namespace|objc_class_prefix|php_(namespace|metadata_namespace|class_prefix)|ruby_package|swift_prefix)$/
+const booleanOptions = /^(java_multiple_files|cc_enable_arenas)$/
+
 /** Returns the file, or its first mistake. */
 export function parseProto(source: string): ProtoFile | ProtoError {
   try {
@@ -47,34 +55,56 @@ function rejectUnsupported(tokens: ProtoTokens): void {
 }
 
 function parseFile(tokens: ProtoTokens): ProtoFile {
-  tokens.read(/^syntax$/, '`syntax = "proto3";` as the first statement')
-  tokens.expect('=')
-  tokens.read(/^(["'])proto3\1$/, '`"proto3"`, which is the syntax that Orrery supports')
-  tokens.expect(';')
-  while (tokens.accept('option')) skipFileOption(tokens)
-  let fullName = ''
-  if (tokens.accept('package')) {
-    fullName = `.${tokens.read(/^[a-z_]\w*(\.[a-z_]\w*)*$/i, 'the name of the package')}`
-    tokens.expect(';')
-  }
-  const file: ProtoFile = { fullName, messages: [], enums: [], services: [] }
+  parseSyntax(tokens)
+  const file: ProtoFile = { fullName: '', messages: [], enums: [], services: [] }
+  const options = new Set<string>()
+  let packageName: string | undefined
   while (tokens.next !== undefined) {
-    if (tokens.accept('option')) skipFileOption(tokens)
+    if (tokens.accept('option')) skipFileOption(tokens, options)
+    else if (tokens.accept('package')) packageName = parsePackage(tokens, packageName)
     else if (tokens.accept('service')) file.services.push(parseService(tokens, file))
     else if (!tokens.accept(';') && !parseType(tokens, file)) {
       rejectUnsupported(tokens)
       throw tokens.createError('`message`, `enum`, or `service`')
     }
   }
+  // The package also applies to the declarations before it.
+  if (packageName !== undefined) {
+    for (const named of [file, ...listMessages(file), ...listEnums(file), ...file.services])
+      named.fullName = `.${packageName}${named.fullName}`
+  }
   return file
 }
 
-/** These options configure the generators of other languages. */
-function skipFileOption(tokens: ProtoTokens): void {
-  const names = /^(go_package|java_(package|outer_classname|multiple_files)|csharp_namespace)$/
-  tokens.read(names, 'an option for Go, Java, or C#, because Orrery supports no others')
+function parseSyntax(tokens: ProtoTokens): void {
+  tokens.read(/^syntax$/, '`syntax = "proto3";` as the first statement')
   tokens.expect('=')
-  tokens.read(/^(["'].*["']|true|false)$/, 'the value of the option')
+  const expected = '`"proto3"`, which is the syntax that Orrery supports'
+  const otherSyntax = tokens.createError(expected)
+  if (tokens.readString(expected) !== 'proto3') throw otherSyntax
+  tokens.expect(';')
+}
+
+function parsePackage(tokens: ProtoTokens, earlierName: string | undefined): string {
+  if (earlierName !== undefined)
+    throw new ProtoError(tokens.line, 'the file already has a package. Remove one of the two')
+  const name = tokens.readDottedName('the name of the package')
+  tokens.expect(';')
+  return name
+}
+
+function skipFileOption(tokens: ProtoTokens, earlierNames: Set<string>): void {
+  const { line, next: name = '' } = tokens
+  if (name !== 'optimize_for' && !textOptions.test(name) && !booleanOptions.test(name))
+    throw new ProtoError(line, unsupportedKeywords.get('option')!)
+  if (earlierNames.has(name))
+    throw new ProtoError(line, `the option \`${name}\` is set twice. Remove one of the two`)
+  earlierNames.add(name)
+  tokens.expect(name)
+  tokens.expect('=')
+  if (textOptions.test(name)) tokens.readString('a text in quotation marks')
+  else if (booleanOptions.test(name)) tokens.read(/^(true|false)$/, '`true` or `false`')
+  else tokens.read(/^(SPEED|CODE_SIZE|LITE_RUNTIME)$/, '`SPEED`, `CODE_SIZE`, or `LITE_RUNTIME`')
   tokens.expect(';')
 }
 
@@ -84,7 +114,7 @@ function parseBlock(tokens: ProtoTokens, name: string, parseStatement: () => voi
   while (!tokens.accept('}')) {
     if (tokens.next === undefined)
       throw new ProtoError(line, `the \`{\` of \`${name}\` is never closed. Add a \`}\``)
-    rejectUnsupported(tokens)
+    if (tokens.next === 'option') rejectUnsupported(tokens)
     if (!tokens.accept(';')) parseStatement()
   }
 }
@@ -122,8 +152,9 @@ function parseMessage(tokens: ProtoTokens, scope: ProtoScope): ProtoMessage {
 
 function parseField(tokens: ProtoTokens): ProtoField {
   const { line } = tokens
+  if (tokens.next !== 'map' || tokens.afterNext === '<') rejectUnsupported(tokens)
   const label = (['optional', 'repeated'] as const).find((word) => tokens.accept(word)) ?? null
-  const type = tokens.readQualifiedName('a field, such as `string note = 6;`')
+  const type = tokens.readTypeName('a field, such as `string note = 6;`')
   const name = tokens.readName(`a field name after the type \`${type}\``)
   return { name, line, label, type, number: parseNumber(tokens, name) }
 }
@@ -137,12 +168,20 @@ function parseNumber(tokens: ProtoTokens, name: string): number {
 }
 
 function parseReserved(tokens: ProtoTokens, reserved: Reservations, maxNumber: number): void {
-  const hasNames = /^["']/.test(tokens.next ?? '')
+  const hasNames = tokens.isAtString
   do {
-    if (hasNames) reserved.names.push(tokens.readString('a name in quotation marks'))
+    if (hasNames) reserved.names.push(parseReservedName(tokens, reserved))
     else reserved.ranges.push(parseRange(tokens, reserved, maxNumber))
   } while (tokens.accept(','))
   tokens.expect(';')
+}
+
+function parseReservedName(tokens: ProtoTokens, { names }: Reservations): string {
+  const { line } = tokens
+  const name = tokens.readString('a name in quotation marks')
+  if (names.includes(name))
+    throw new ProtoError(line, 'a name is reserved twice. Remove one of the reservations')
+  return name
 }
 
 function parseRange(tokens: ProtoTokens, { ranges }: Reservations, maxNumber: number) {
@@ -191,7 +230,7 @@ function parseMethod(tokens: ProtoTokens): ProtoMethod {
 function parseMethodSide(tokens: ProtoTokens): MethodSide {
   tokens.expect('(')
   const isStream = tokens.accept('stream')
-  const type = tokens.readQualifiedName('the name of a message')
+  const type = tokens.readTypeName('the name of a message')
   tokens.expect(')')
   return { type, isStream }
 }

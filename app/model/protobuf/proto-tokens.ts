@@ -6,16 +6,44 @@ interface Token {
   readonly line: number
 }
 
-const tokenPattern = /\s+|\/\/.*|\/\*[\s\S]*?\*\/|("[^"\n]*"|'[^'\n]*'|-?[\w.]+|\S)/g
+const blank = /[ \t\r\n\v\f]+|^\uFEFF|\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)/
+const token = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\d[\w.]*|\w+|[\s\S]/
+const tokenPattern = new RegExp(`${blank.source}|(${token.source})`, 'gu')
 
 function listTokens(source: string): Token[] {
   const tokens: Token[] = []
   let line = 1
   for (const [match, text] of source.matchAll(tokenPattern)) {
+    if (match.startsWith('/*')) validateComment(match, line)
     if (text !== undefined) tokens.push({ text, line })
     else line += match.split('\n').length - 1
   }
   return tokens
+}
+
+function validateComment(comment: string, line: number): void {
+  if (!comment.slice(2).endsWith('*/'))
+    throw new ProtoError(line, 'this comment is never closed. Add a `*/`')
+  if (comment.slice(2).includes('/*'))
+    throw new ProtoError(line, 'a comment cannot contain `/*`. Start its lines with `//` instead')
+}
+
+const escapeSequence = /\\(?:([0-7]{1,3})|(x[\da-fA-F]{1,2}|u[\da-fA-F]{4}|U000[\da-fA-F]{5})|(.))/g
+
+function unescapeString(text: string, line: number): string {
+  return text.replace(escapeSequence, (whole, octal?: string, hex?: string, character = '') => {
+    if (octal !== undefined) return String.fromCodePoint(Number.parseInt(octal, 8))
+    if (hex !== undefined) return String.fromCodePoint(Number.parseInt(hex.slice(1), 16))
+    const unescaped = '\x07\b\f\n\r\t\v\\?\'"'['abfnrtv\\?\'"'.indexOf(character)]
+    if (unescaped !== undefined) return unescaped
+    throw new ProtoError(line, `\`${whole}\` is an invalid escape. Write a backslash as \`\\\\\``)
+  })
+}
+
+function describeToken(text: string): string {
+  if (!/^[\s\p{C}]$/u.test(text)) return `\`${text}\``
+  const code = text.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
+  return `the invisible character U+${code}`
 }
 
 export class ProtoTokens {
@@ -29,6 +57,14 @@ export class ProtoTokens {
   /** The next token, or undefined at the end of the file. */
   get next(): string | undefined {
     return this.#tokens[this.#index]?.text
+  }
+
+  get afterNext(): string | undefined {
+    return this.#tokens[this.#index + 1]?.text
+  }
+
+  get isAtString(): boolean {
+    return /^["']./.test(this.next ?? '')
   }
 
   get line(): number {
@@ -60,23 +96,38 @@ export class ProtoTokens {
     return this.read(/^[a-z_]\w*$/i, description)
   }
 
-  readQualifiedName(description: string): string {
-    return this.read(/^\.?[a-z_]\w*(\.[a-z_]\w*)*$/i, description)
+  /** Reads names that are separated by periods. */
+  readDottedName(description: string): string {
+    const names = [this.readName(description)]
+    while (this.accept('.')) names.push(this.readName('a name after `.`'))
+    return names.join('.')
   }
 
+  /** A leading period starts the search for the type in the outermost scope. */
+  readTypeName(description: string): string {
+    return (this.accept('.') ? '.' : '') + this.readDottedName(description)
+  }
+
+  /** Adjacent strings count as one. */
   readString(description: string): string {
-    return this.read(/^["'].*["']$/, description).slice(1, -1)
+    let text = ''
+    do {
+      const { line } = this
+      text += unescapeString(this.read(/^["']./, description).slice(1, -1), line)
+    } while (this.isAtString)
+    return text
   }
 
   /** A leading zero marks an octal number. */
   readInteger(description: string): number {
-    const text = this.read(/^-?(0x[\da-f]+|0[0-7]*|[1-9]\d*)$/i, description)
-    const magnitude = Number(text.replace('-', '').replace(/^0(?=\d)/, '0o'))
-    return text.startsWith('-') ? -magnitude : magnitude
+    const isNegative = this.accept('-')
+    const text = this.read(/^(0x[\da-f]+|0[0-7]*|[1-9]\d*)$/i, description)
+    const magnitude = Number(text.replace(/^0(?=\d)/, '0o'))
+    return isNegative ? 0 - magnitude : magnitude
   }
 
   createError(expected: string, line = this.line): ProtoError {
-    const found = this.next === undefined ? 'the file ends' : `found \`${this.next}\``
+    const found = this.next === undefined ? 'the file ends' : `found ${describeToken(this.next)}`
     return new ProtoError(line, `expected ${expected}, but ${found}`)
   }
 }

@@ -47,7 +47,7 @@ export interface Reservations {
 
 export interface ProtoEnum extends Declaration {
   /** The name with its package and a leading period. */
-  readonly fullName: string
+  fullName: string
   readonly values: NumberedDeclaration[]
   readonly reserved: Reservations
 }
@@ -55,7 +55,7 @@ export interface ProtoEnum extends Declaration {
 /** A file or a message, which can both contain types. */
 export interface ProtoScope {
   /** The name with its package and a leading period. It is empty for a file without a package. */
-  readonly fullName: string
+  fullName: string
   readonly messages: ProtoMessage[]
   readonly enums: ProtoEnum[]
 }
@@ -76,7 +76,7 @@ export interface ProtoMethod extends Declaration {
 }
 
 export interface ProtoService extends Declaration {
-  readonly fullName: string
+  fullName: string
   readonly methods: ProtoMethod[]
 }
 
@@ -101,11 +101,38 @@ export const listMessages = ({ messages }: ProtoScope): ProtoMessage[] =>
 export const listEnums = (file: ProtoScope): ProtoEnum[] =>
   [file, ...listMessages(file)].flatMap(({ enums }) => enums)
 
-export const findMessage = (file: ProtoFile, type: string): ProtoMessage | undefined =>
-  listMessages(file).find(({ fullName }) => fullName === type)
+const typesByFile = new WeakMap<ProtoFile, ReadonlyMap<string, ProtoMessage | ProtoEnum>>()
 
-export const findEnum = (file: ProtoFile, type: string): ProtoEnum | undefined =>
-  listEnums(file).find(({ fullName }) => fullName === type)
+function findType(file: ProtoFile, fullName: string): ProtoMessage | ProtoEnum | undefined {
+  if (!typesByFile.has(file)) {
+    const types = [...listMessages(file), ...listEnums(file)]
+    typesByFile.set(file, new Map(types.map((type) => [type.fullName, type])))
+  }
+  return typesByFile.get(file)!.get(fullName)
+}
+
+export function findMessage(file: ProtoFile, fullName: string): ProtoMessage | undefined {
+  const type = findType(file, fullName)
+  return type && 'fields' in type ? type : undefined
+}
+
+export function findEnum(file: ProtoFile, fullName: string): ProtoEnum | undefined {
+  const type = findType(file, fullName)
+  return type && 'values' in type ? type : undefined
+}
+
+/** Each optional field is the only member of a synthetic oneof, which is named after it. */
+export function listSyntheticOneofs({ fields }: ProtoMessage): Declaration[] {
+  const taken = new Set(fields.map(({ name }) => name))
+  return fields
+    .filter(({ label }) => label === 'optional')
+    .map((field) => {
+      let name = field.name.replace(/^_?/, '_')
+      while (taken.has(name)) name = `X${name}`
+      taken.add(name)
+      return { name, line: field.line }
+    })
+}
 
 /** Converts `order_id` to `orderId`, which is the field's name in JSON and in TypeScript. */
 export const toJsonName = (name: string): string =>

@@ -1,10 +1,9 @@
 /** Applies the rules of proto3 that concern more than one statement. */
 import {
   type Declaration,
-  findMessage,
-  isScalarType,
   listEnums,
   listMessages,
+  listSyntheticOneofs,
   type NumberedDeclaration,
   type ProtoEnum,
   ProtoError,
@@ -14,32 +13,25 @@ import {
   type Reservations,
   toJsonName,
 } from './proto-types.ts'
+import { TypeResolver } from './resolve-types.ts'
 
 export const maxFieldNumber = 2 ** 29 - 1
 export const maxEnumNumber = 2 ** 31 - 1
 
 /** Replaces each name of a type with its full name. Throws a {@link ProtoError}. */
 export function resolveAndValidate(file: ProtoFile): void {
-  const messages = listMessages(file)
-  const enums = listEnums(file)
-  const types = new Set([...messages, ...enums].map(({ fullName }) => fullName))
+  const resolver = new TypeResolver(file)
   rejectDuplicateNames([...listSymbols(file), ...file.services])
-  for (const message of messages) {
+  for (const message of listMessages(file)) {
     validateMessage(message)
-    for (const field of message.fields)
-      if (!isScalarType(field.type)) field.type = resolveType(field.type, field, message, types)
+    for (const field of message.fields) field.type = resolver.resolveFieldType(field, message)
   }
-  for (const declared of enums) validateEnum(declared)
-  for (const { methods } of file.services) {
-    rejectDuplicateNames(methods)
-    for (const method of methods) {
-      for (const side of [method.input, method.output]) {
-        const { type } = side
-        if (!isScalarType(type)) side.type = resolveType(type, method, file, types)
-        if (findMessage(file, side.type) !== undefined) continue
-        const reason = `a method takes and returns messages, but \`${type}\` is not one. Wrap it in a message`
-        throw new ProtoError(method.line, reason)
-      }
+  for (const declared of listEnums(file)) validateEnum(declared)
+  for (const service of file.services) {
+    rejectDuplicateNames(service.methods)
+    for (const method of service.methods) {
+      for (const side of [method.input, method.output])
+        side.type = resolver.resolveMethodType(side.type, method, service)
     }
   }
 }
@@ -67,24 +59,9 @@ function rejectDuplicateNames(
   }
 }
 
-/** The search for a name starts in the innermost scope. */
-function resolveType(
-  type: string,
-  { line }: Declaration,
-  scope: ProtoScope,
-  types: ReadonlySet<string>,
-): string {
-  const parts = scope.fullName.split('.')
-  const candidates = parts.map((_, index) => [...parts.slice(0, index + 1), type].join('.'))
-  const found = [type, ...candidates].findLast((name) => types.has(name))
-  if (found !== undefined) return found
-  const reason = `the type \`${type}\` is not defined. Declare a message with this name, or give a field a type such as string, bool, uint32, int64, or double`
-  throw new ProtoError(line, reason)
-}
-
 function validateMessage(message: ProtoMessage): void {
   const { fields } = message
-  rejectDuplicateNames([...listSymbols(message), ...fields])
+  rejectDuplicateNames([...listSymbols(message), ...fields, ...listSyntheticOneofs(message)])
   rejectDuplicateNames(fields, toJsonName)
   for (const { name, number, line } of fields) {
     if (number >= 1 && number <= maxFieldNumber && (number < 19_000 || number > 19_999)) continue
@@ -103,6 +80,9 @@ function validateEnum({ name, line, values, reserved }: ProtoEnum): void {
   if (tooLarge !== undefined)
     throw new ProtoError(tooLarge.line, `the number of \`${tooLarge.name}\` must fit in an int32`)
   validateNumbers(values, reserved)
+  // Generators drop the enum's name from its values and change their case.
+  const prefix = new RegExp(`^_*${[...name.replaceAll('_', '')].join('_*')}_*(?=[^_])`, 'i')
+  rejectDuplicateNames(values, (value) => toJsonName(`_${value.replace(prefix, '').toLowerCase()}`))
 }
 
 function validateNumbers(members: readonly NumberedDeclaration[], reserved: Reservations): void {
