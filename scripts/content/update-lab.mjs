@@ -145,23 +145,6 @@ function rebaseLab(lab) {
 }
 
 /** @param {readonly string[]} labs */
-async function archiveLabs(labs) {
-  /** @type {typeof import('../release/archive-from-git.ts')} */
-  const { archiveLab, listLabsToArchive } = await importSource(
-    'scripts/release/archive-from-git.ts',
-  )
-  /** @type {typeof import('../release/changed-starters.ts')} */
-  const { listChangedStarters } = await importSource('scripts/release/changed-starters.ts')
-  const withNewCode = listLabsToArchive(path.join(root, 'patterns'))
-  for (const lab of labs) {
-    const exercises = withNewCode.includes(lab) ? [] : await listChangedStarters(root, lab)
-    for (const id of exercises) console.log(`The released exercise ${id} of ${lab} has changed.`)
-    const isDue = withNewCode.includes(lab) || exercises.length > 0
-    console.log(isDue ? await archiveLab(root, lab) : `${lab} needs no new archive.`)
-  }
-}
-
-/** @param {readonly string[]} labs */
 function testLabs(labs) {
   const args = ['scripts/test/test-lab.mjs', ...labs]
   if (values.base !== undefined) args.push('--base', values.base)
@@ -185,8 +168,7 @@ async function updateLabs() {
 
   printStep('patches and quotations')
   for (const lab of labs) rebaseLab(lab)
-  printStep('revisions and stable IDs')
-  await archiveLabs(shipped)
+  printStep('stable IDs')
   for (const lab of shipped)
     runNode(['scripts/release/lab-ids.mjs', lab], `Restore the released IDs of ${lab}.`, true)
   printStep('live numbers and excerpts')

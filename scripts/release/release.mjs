@@ -1,9 +1,6 @@
 /**
- * `npm run release -- --next VERSION` records `HEAD`, or the commit that `--commit` names, as a
- * release, and gives the working tree the version of the next one.
- *
- * It lists the release's labs in `resources/archives/releases.json`, archives its challenges and
- * any lab that has changed since, and adds its IDs to `resources/released-ids`.
+ * `npm run release -- --next VERSION` adds the IDs of `HEAD`, or of the commit that `--commit`
+ * names, to `resources/released-ids`, and gives the working tree the version of the next release.
  */
 import { parseArgs } from 'node:util'
 import { importSource, root } from '../import-source.mjs'

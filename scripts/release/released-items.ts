@@ -7,7 +7,6 @@ import type { NamedCheck } from '../../app/model/lab/check-ids.ts'
 import { parseFlashcards } from '../../app/model/lab/parse-flashcards.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import type { ParseResult } from '../../app/model/lab/parse-result.ts'
-import { slugify } from '../../app/model/lab/slugify.ts'
 import { listCardItems } from '../../app/progress/ids/card-history.ts'
 import {
   findReleasedItem,
@@ -110,18 +109,13 @@ export function describeReleasedIds(labsFolder: string, lab: string, current: La
   return { lines, problems: findReleasedIdProblems(table, current) }
 }
 
-/** Adds the items of a release to a lab's table. Existing entries do not change. */
-export function recordReleasedItems(labsFolder: string, lab: string, items: LabItems): void {
+/** Adds the IDs of a release to a lab's table. Existing entries do not change. */
+export function recordReleasedIds(labsFolder: string, lab: string, items: LabItems): void {
   const before = readReleasedIdTable(labsFolder, lab)
-  const extend = (kind: LabItemKind) => {
-    const entries = [...before[kind]]
-    for (const { id, text } of items[kind]) {
-      if (entries.some((entry) => (id === undefined ? entry.text === text : entry.id === id)))
-        continue
-      const taken = [...entries, ...items[kind]].map((item) => item.id)
-      entries.push(id === undefined ? { id: suggestId(text, taken), text } : { id })
-    }
-    return entries
+  const extend = (kind: LabItemKind): ReleasedItem[] => {
+    const known = new Set(before[kind].map(({ id }) => id))
+    const added = items[kind].flatMap(({ id }) => (id === undefined || known.has(id) ? [] : { id }))
+    return [...before[kind], ...added]
   }
   const table = {
     cards: extend('cards'),
@@ -132,22 +126,4 @@ export function recordReleasedItems(labsFolder: string, lab: string, items: LabI
   mkdirSync(folder, { recursive: true })
   const json = JSON.stringify({ checksum: computeChecksum(table), ...table }, null, 2)
   writeFileSync(path.join(folder, `${lab}.json`), `${json}\n`)
-}
-
-const stopWords = new Set(
-  (
-    'a an and are as at be but by can do does for from has have how if in is it its many much of ' +
-    'on one or s so t than that the their them there these they this to was what when where ' +
-    'which who why with'
-  ).split(' '),
-)
-
-/** Builds a short, unused ID from the first significant words of a text. */
-function suggestId(text: string, taken: readonly (string | undefined)[]): string {
-  const words = slugify(text).match(/[a-z0-9]+/g) ?? ['item']
-  const significant = words.filter((word) => !stopWords.has(word))
-  const base = (significant.length < 2 ? words : significant).slice(0, 4).join('-')
-  let id = base
-  for (let suffix = 2; taken.includes(id); suffix++) id = `${base}-${suffix}`
-  return id
 }

@@ -19,7 +19,7 @@ const folders = readdirSync(root, { withFileTypes: true })
   .filter((name) => existsSync(path.join(root, name, 'tsconfig.json')))
 
 const cacheFolder = path.join(root, 'out', 'types')
-const sdkLab = path.join(root, 'tests', 'fixtures', 'sdk-lab')
+const fixtures = ['sdk-lab', 'outbox-lab'].map((name) => path.join(root, 'tests', 'fixtures', name))
 const labsFolder = path.join(root, 'patterns')
 const resources = ['challenges', 'courses', 'guides']
   .concat(['lab', 'starter', 'starter-http'].map((name) => `templates/${name}`))
@@ -38,7 +38,7 @@ const projects = new Map([
   ...(labs.length === 0 ? folders : []).map(
     (name) => /** @type {const} */ ([name, path.join(name, 'tsconfig.json')]),
   ),
-  ...writeLabProjects(labsFolder, cacheFolder, labs, [sdkLab, ...resources]),
+  ...writeLabProjects(labsFolder, cacheFolder, labs, [...fixtures, ...resources]),
 ])
 
 /**

@@ -98,7 +98,6 @@ const layers: readonly Layer[] = [
       'workers/count-judging-processes.ts',
       'workers/fork-lab-process.ts',
       'workers/content-paths.ts',
-      'workers/lab-archive.ts',
       'workers/live/',
       'workers/orrery-command.ts',
       'workers/project-folder.ts',

@@ -47,6 +47,12 @@ test.each(labs)(
   '%s: every released card, prediction, and check exists or is retired',
   async (lab) => {
     const current = await readLabItems(path.join(patterns, lab), (file) => import(file))
+    // Without an ID, progress would be stored under a text, which no table records.
+    expect(
+      Object.values(current)
+        .flat()
+        .filter(({ id }) => id === undefined),
+    ).toEqual([])
     const problems = findReleasedIdProblems(readReleasedIdTable(patterns, lab), current)
     expect(problems, `resources/released-ids/${lab}.json (run \`npm run ids -- ${lab}\`)`).toEqual(
       [],

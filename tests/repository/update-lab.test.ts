@@ -1,16 +1,9 @@
 /** Tests the decisions of `npm run lab:update`. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { spreadSharedFiles } from '../../scripts/content/shared-files.ts'
-import { compareStarters } from '../../scripts/release/changed-starters.ts'
-import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 function createLabs(texts: Readonly<Record<string, string>>) {
   const folder = createTestFolder('orrery-labs-')
@@ -40,23 +33,4 @@ test('an outdated copy or two different edits replace nothing', () => {
   const rivals = createLabs({ a: 'old', b: 'one', c: 'old', d: 'two' })
   expect(() => rivals.spread('b', 'd')).toThrow('differ from the other copies of database.ts')
   expect(rivals.read()).toEqual(['old', 'one', 'old', 'two'])
-})
-
-test('a removed exercise or new starting code needs an archive, but a comment does not', async () => {
-  const released = readLabFiles(labsFolder, '_template')
-  const exercises = (await supervisor.describe(released)).lab!.exercises.map(({ id }) => id)
-  expect(exercises.length).toBeGreaterThan(0)
-  const compare = (files: Record<string, string>) =>
-    compareStarters(supervisor, released, { ...released, files })
-  const prepend = (line: string) =>
-    Object.fromEntries(
-      Object.entries(released.files).map(([file, text]) => [
-        file,
-        /^(?!exercises\/).*\/.*\.ts$/.test(file) ? `${line}\n${text}` : text,
-      ]),
-    )
-  expect(await compare(prepend('// A comment.'))).toEqual([])
-  expect(await compare(prepend('void 0'))).toEqual(exercises)
-  const others = Object.entries(released.files).filter(([file]) => !file.startsWith('exercises'))
-  expect(await compare(Object.fromEntries(others))).toEqual(exercises)
 })
