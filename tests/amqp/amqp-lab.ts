@@ -17,8 +17,6 @@ export interface AmqpLab {
   readonly serviceOptions?: string
   /** Source code for the lab's log topics. */
   readonly topics?: string
-  /** Runs the lab as an archived revision of this simulation version. */
-  readonly simulation?: number
   readonly spec?: Partial<RunSpec>
 }
 
@@ -43,7 +41,7 @@ export default lab({
     ...Object.fromEntries(names.map((name) => [`services/${name}.ts`, services[name]!])),
   }
   const settings = { variant: 'pattern', scenario: 'main', seed: 1, knobs: {} }
-  return { lab: { id: 'amqp', files, simulation: lab.simulation }, ...settings, ...lab.spec }
+  return { lab: { id: 'amqp', files }, ...settings, ...lab.spec }
 }
 
 /** Starts a lab process for the test file, and returns the function that runs a lab in it. */

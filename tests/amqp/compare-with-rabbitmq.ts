@@ -11,7 +11,7 @@ import { scriptedOperations, version4Operations } from './scripted-operations.ts
 const sequenceCount = Number(process.env.ORRERY_AMQP_SEQUENCES ?? 20)
 const executor = readFileSync(new URL('./execute-operations.ts', import.meta.url), 'utf8')
 
-/** Defines the tests. RabbitMQ 3 is compared with the rules that archived revisions keep. */
+/** Defines the tests, which need RabbitMQ 4. */
 export function compareWithRabbitMq(
   run: ReturnType<typeof useAmqpLabs>,
   getUrl: () => string,
@@ -30,12 +30,10 @@ export function compareWithRabbitMq(
     const app = `import { log } from 'orrery'
 ${executor}
 for (const line of await executeOperations('amqp://rabbitmq', ${addPrefix('s000.')}, 0)) log(line)`
-    const simulation = version.startsWith('3.') ? 7 : undefined
     const { result, texts: logged } = await run({
       services: { app },
       calls: 0,
       endMs: 60_000,
-      simulation,
     })
     // RabbitMQ 4.3 added this header.
     const lacksHeader = /^4\.[0-2]\./.test(version)
@@ -53,17 +51,13 @@ for (const line of await executeOperations('amqp://rabbitmq', ${addPrefix('s000.
     expect(texts).toEqual(real)
   }
 
-  test.each(Object.keys(scriptedOperations))('agrees on %s', (name) =>
-    compare(scriptedOperations[name]!),
+  test.each(Object.entries({ ...scriptedOperations, ...version4Operations }))(
+    'agrees on %s',
+    (_, operations) => compare(operations),
   )
 
   test.each(Array.from({ length: sequenceCount }, (_, index) => index + 1))(
     'agrees on the random sequence %i',
     (seed) => compare(drawOperations(seed, 100)),
   )
-
-  test.for(Object.keys(version4Operations))('agrees on %s', (name, { skip }) => {
-    skip(version.startsWith('3.'), 'This rule needs RabbitMQ 4.')
-    return compare(version4Operations[name]!)
-  })
 }

@@ -26,31 +26,21 @@ const returnWith = (methods: readonly string[], value: string): string =>
   await channel.consume('q', (message) => { log(${value}); channel[methods.shift() ?? 'ack'](message) })`
 
 test.each([
-  ['nack', 2, undefined, 40, /^7: .*nack does not count/],
-  ['reject', 2, undefined, 3, /^$/],
-  ['reject', undefined, undefined, 21, /^4: .*defaults to 20/],
-  ['reject', -1, undefined, 40, /^$/],
-  ['nack', 2, 7, 3, /^$/],
-  ['reject', undefined, 7, 40, /^$/],
-])(
-  '%s with the limit %s (archived version: %s)',
-  async (method, limit, simulation, count, warning) => {
-    const code = returnWith(Array(39).fill(method), '1')
-    const { texts, warnings } = await runWithQueue({ 'x-delivery-limit': limit }, code, {
-      simulation,
-    })
-    expect(texts).toHaveLength(count)
-    expect(warnings).toMatch(warning)
-  },
-)
+  ['nack', 2, 40, /^7: .*nack does not count/],
+  ['reject', 2, 3, /^$/],
+  ['reject', undefined, 21, /^4: .*defaults to 20/],
+  ['reject', -1, 40, /^$/],
+])('%s with the limit %s', async (method, limit, count, warning) => {
+  const code = returnWith(Array(39).fill(method), '1')
+  const { texts, warnings } = await runWithQueue({ 'x-delivery-limit': limit }, code)
+  expect(texts).toHaveLength(count)
+  expect(warnings).toMatch(warning)
+})
 
-test.each([
-  [undefined, '{"a":{"d":1,"c":2},"b":1}'],
-  [7, '{"b":1,"a":{"d":1,"c":2}}'],
-])('sorts headers by name (archived version: %s)', async (simulation, expected) => {
+test('sorts headers by name', async () => {
   const code = `send('a', { headers: { b: 1, a: { d: 1, c: 2 } } })
     await channel.consume('q', ({ properties }) => log(JSON.stringify(properties.headers)), { noAck: true })`
-  expect((await runWithQueue({}, code, { simulation })).texts).toEqual([expected])
+  expect((await runWithQueue({}, code)).texts).toEqual(['{"a":{"d":1,"c":2},"b":1}'])
 })
 
 test('counts deliveries and failures in separate headers', async () => {

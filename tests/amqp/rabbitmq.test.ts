@@ -1,4 +1,4 @@
-/** Compares the in-process broker with a private RabbitMQ, and runs amqplib on real servers. */
+/** Runs amqplib on real servers. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import {
   type ExistingServers,
@@ -16,7 +16,6 @@ import {
   sdkPublisher,
   useAmqpLabs,
 } from './amqp-lab.ts'
-import { compareWithRabbitMq } from './compare-with-rabbitmq.ts'
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
 
@@ -27,8 +26,6 @@ describe.skipIf(!hasServers)('RabbitMQ', () => {
     servers = await startExistingServers()
   })
   afterAll(() => servers?.stop())
-
-  compareWithRabbitMq(run, () => servers.urls.amqp)
 
   /** A run has a fixed length, so on a busy machine it is repeated with a much slower clock. */
   async function runOnServers(lab: AmqpLab, expected: readonly string[]) {

@@ -143,7 +143,7 @@ const takeOver: Operation[] = [
 ]
 const atLeastOnce = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' }
 
-/** Sequences that archived revisions refuse, or for which they have other rules. */
+/** Sequences whose results are new in RabbitMQ 4. */
 export const version4Operations: Readonly<Record<string, readonly Operation[]>> = {
   'the default delivery limit': [...declare(quorum()), ...rejectOften],
   'a delivery limit of -1': [...declare(quorum({ 'x-delivery-limit': -1 })), ...rejectOften],

@@ -1,11 +1,7 @@
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
-import {
-  getReferenceDesign,
-  getStartingDesign,
-  listStageTrials,
-} from '../../app/design/challenge/challenge-library.ts'
+import { getStartingDesign, listStageTrials } from '../../app/design/challenge/challenge-library.ts'
 import {
   formatBrief,
   formatRequirements,
@@ -15,7 +11,7 @@ import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import { flattenRoutes, resolveBoard } from '../../app/design/whiteboard/resolve-board.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
-import { readArchivedChallenges, readChallenges } from '../../workers/read-challenges.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
 import { listLabIds } from '../../workers/read-labs.ts'
 import { listArrowChanges } from './one-arrow.ts'
 
@@ -97,24 +93,4 @@ test.each([
     { run: async () => skipped, onProgress: ({ total }) => totals.add(total) },
   )
   expect([...totals]).toEqual([runs])
-})
-
-test('every design of platform version 1 still loads', () => {
-  const current = readChallenges(folder)
-  const archived = readArchivedChallenges(folder, 1)
-  expect(archived).toHaveLength(6)
-  for (const old of archived) {
-    const challenge = current.find(({ id }) => id === old.id)!
-    // Stored results refer to these IDs, and stored edits depend on the starting system.
-    expect(Object.keys(challenge.spec.trials)).toEqual(
-      expect.arrayContaining(Object.keys(old.spec.trials)),
-    )
-    expect(getStartingDesign(challenge)['system.ts']).toBe(getStartingDesign(old)['system.ts'])
-    for (const stage of [1, 2, 3, 4]) {
-      const files = getReferenceDesign(old, stage)
-      expect(prepareDesign(challenge, files).system.bill).toBe(
-        prepareDesign(old, files).system.bill,
-      )
-    }
-  }
 })

@@ -7,13 +7,12 @@ import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { measureDesign } from '../../app/design/diagnosis/measure-design.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import { EventKind, type TracePart } from '../../app/model/trace/format.ts'
-import { readArchivedChallenges } from '../../workers/read-challenges.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { type BoardChanges, changeBoard, queue } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 
-// The workloads of a release never change.
-const challenges = readArchivedChallenges(path.join(root, 'patterns'), 3)
+const challenges = readChallenges(path.join(root, 'patterns'))
 const { host, close } = createCaseJudge(root)
 afterAll(close)
 

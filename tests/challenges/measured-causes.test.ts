@@ -7,13 +7,12 @@ import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
 import { listViolations } from '../../app/design/diagnosis/list-violations.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
-import { readArchivedChallenges } from '../../workers/read-challenges.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { type BoardChanges, changeBoard } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 
-// The workloads of a release never change.
-const challenges = readArchivedChallenges(path.join(root, 'patterns'), 3)
+const challenges = readChallenges(path.join(root, 'patterns'))
 const { host, close } = createCaseJudge(root)
 afterAll(close)
 

@@ -19,7 +19,7 @@ const helpers = `const base = process.env.API_URL
     console.log(response.status, await response.text(), [...response.headers].filter(([name]) => name !== 'date'))
   }\n`
 
-async function simulate(client: string, server = '', simulation?: number) {
+async function simulate(client: string, server = '') {
   const files = {
     'app.ts': "import { handle } from 'orrery'\nhandle('go', () => {})",
     'client.ts': client,
@@ -27,8 +27,7 @@ async function simulate(client: string, server = '', simulation?: number) {
   }
   const services = `{ app: {}, server: { env: { PORT: 80 } }, client: { env: { API_URL: 'http://server' } } }`
   const spec = createProgramSpec(files, services, 3_000)
-  const lab = { ...spec.lab, ...(simulation && { simulation }) }
-  const { result, texts } = await runProgram(supervisor, { ...spec, lab })
+  const { result, texts } = await runProgram(supervisor, spec)
   expect(result).toMatchObject({ error: null, uncaught: [] })
   return { texts, warnings: result.remarks, fingerprint: result.fingerprint }
 }
@@ -88,19 +87,4 @@ test.each([
     `import { createServer } from 'node:http'\n${startup}`,
   )
   expect([texts, warnings.length]).toEqual([[outcome], count])
-})
-
-test.each([
-  ['for await (const _ of (await fetch(base)).body);', 'res.end()', 'client.ts'],
-  ["await axios.get(base, { responseType: 'stream' })", 'res.end()', 'client.ts'],
-  ['await fetch(base).catch(() => {})', 'res.destroy()', 'server.ts'],
-  ['void fetch(base)', '', 'server.ts'],
-])('an archived revision warns about a stream that %s can observe', async (read, finish, file) => {
-  const { warnings } = await simulate(
-    `import axios from 'axios'; const base = process.env.API_URL\n${read}`,
-    `import { createServer } from 'node:http'
-    createServer((req, res) => { res.write('a'); setTimeout(() => { ${finish} }, 10) }).listen(80)`,
-    8,
-  )
-  expect(warnings).toMatchObject([{ file, line: 2, message: expect.stringContaining('streamed') }])
 })

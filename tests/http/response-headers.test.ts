@@ -1,10 +1,9 @@
 /** Compares the response headers of `@hono/node-server` with those of real Node.js processes. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runNodeProcesses } from './node-processes.ts'
-import { createHttpRunSpec, runHttpLab } from './run-http-lab.ts'
+import { runHttpLab } from './run-http-lab.ts'
 
 const app = `import { Hono } from 'hono'
   const app = new Hono()
@@ -55,11 +54,4 @@ test('the trace omits the defaults, even if a proxy forwards them', async () => 
   const replies = findRows(EventKind.reply).map((row) => trace.payload(row))
   const response = expect.objectContaining({ headers: { 'content-type': 'application/json' } })
   expect(replies.slice(0, 2)).toEqual([response, response])
-})
-
-test('an archived revision keeps the headers of its release', async () => {
-  const sources = { server, client }
-  const lab: RunSpec['lab'] = { ...createHttpRunSpec(sources).lab, simulation: 7 }
-  const { logs } = await runHttpLab(supervisor, sources, { lab })
-  expect(logs[0]).toBe('/text {"content-length":"1","content-type":"text/plain;charset=UTF-8"}')
 })

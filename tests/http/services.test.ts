@@ -204,12 +204,11 @@ test('warns if a handler first reads its signal after the disconnect', async () 
   expect(result.remarks).toMatchObject([{ message: expect.stringContaining('never aborts') }])
 })
 
-test('performance.now() restarts with the process, except in an archived revision', async () => {
+test('performance.now() restarts with the process', async () => {
   const app = `handle('go', () => {
     const nowMs = performance.now()
     log(nowMs, process.uptime() * 1000, Date.now() - performance.timeOrigin)
   })`
   const faults = [crash('app', 210, 140)]
   expect((await simulate({ app }, faults)).texts).toEqual(['200 200 200', '50 50 50'])
-  expect((await simulate({ app }, faults, { simulation: 3 })).texts.at(-1)).toBe('400 400 400')
 })

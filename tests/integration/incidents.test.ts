@@ -4,7 +4,6 @@ import { createReplay, labHasChanged } from '../../app/analysis/replay/replay-fo
 import { verifyLab } from '../../app/content/verify/verify-lab.ts'
 import { resolveVariantFiles, validateLabFolder } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
-import { computeNormalizedDigest } from '../../scripts/release/release-manifest.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
 import { createFixtureLab, createService } from '../fixtures/verify-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -53,7 +52,7 @@ function createLab(fields = ''): LabFiles {
   return { id: plainLab.id, files: { ...plainLab.files, ...files } }
 }
 
-test('a system changes neither the description, the runs, nor the revision of its lab', async () => {
+test('a system changes neither the description nor the runs of its lab', async () => {
   const lab = createLab()
   const described = (await supervisor.describe(lab)).lab!
   expect({ ...described, exercises: [] }).toEqual((await supervisor.describe(plainLab)).lab)
@@ -71,7 +70,6 @@ test('a system changes neither the description, the runs, nor the revision of it
   const after = await supervisor.run({ ...settings, lab }).done
   expect(after.result.error).toBeNull()
   expect(after.result.fingerprint).toBe(before.result.fingerprint)
-  expect(computeNormalizedDigest(lab)).toBe(computeNormalizedDigest(plainLab))
   expect(validateLabFolder(lab.files, true)).toEqual([])
 })
 

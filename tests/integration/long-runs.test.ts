@@ -90,7 +90,6 @@ handle('buy', async ({ n }: { n: number }) => {
     scenario: 'busy',
     seed: 1,
     knobs: {},
-    earlierWording: true,
   }
   const { error, fingerprint } = (await supervisor.run(spec).done).result
   expect(error).toBeNull()

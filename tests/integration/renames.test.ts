@@ -152,7 +152,7 @@ test('an answer that renames what its exercise checks gets no verdict instead of
   const folder = createTestFolder('orrery-rename-')
   const source = readLabFiles(labsFolder, 'message-queue').files['services/reservation.ts']!
   writeFileSync(path.join(folder, 'reservation.ts'), source.replaceAll("'bills'", "'invoices'"))
-  const options = ['--revision', 'current', '--code', folder]
+  const options = ['--code', folder]
   const { out } = await runOrreryCli('exercise', 'message-queue', 'acknowledge-last', ...options)
   expect(out).toMatch(/no verdict.*Restore the name.*invoices/s)
   expect(out).not.toContain('✗')

@@ -4,16 +4,15 @@
  */
 
 import { afterAll, describe, expect, test, vi } from 'vitest'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
+import type { RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { readReleasedLab } from '../support/released-lab.ts'
-import { isThoroughTestRun } from '../support/test-scope.ts'
+import { isThoroughTestRun, labsFolder } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
-
-const lab = (id: string): LabFiles => readReleasedLab(id)
 
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
@@ -73,7 +72,12 @@ describe('querying a database at an event', () => {
     ['saga-orchestrated', 'pattern', 'orchestrator-dies'],
     ['transactional-outbox', 'plain-consumer', 'crash-after-publish'],
   ])('matches the row history (%s, %s, %s)', { tags: 'slow' }, async (id, variant, scenario) => {
-    const { done, runQuery } = await finishRun({ lab: lab(id), variant, scenario, seed: 3 })
+    const { done, runQuery } = await finishRun({
+      lab: readLabFiles(labsFolder, id),
+      variant,
+      scenario,
+      seed: 3,
+    })
     expect(done.result.events).toBeGreaterThan(300)
     expect(done.changes.length).toBeGreaterThan(10)
     const events = generateRandom(done.result.events)
@@ -89,11 +93,8 @@ describe('querying a database at an event', () => {
   test('is correct in a long run for which only some snapshots are retained', {
     tags: 'slow',
   }, async () => {
-    const files = { ...lab('transactional-outbox').files }
-    files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500').replace(
-      'max(3_000',
-      'max(5_000',
-    )
+    const files = { ...readOutboxLab().files }
+    files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500')
     const spec = { lab: { id: 'transactional-outbox', files }, variant: 'pattern', seed: 2 }
     const { done, runQuery } = await finishRun(
       { ...spec, scenario: 'crash-between' },
@@ -106,7 +107,7 @@ describe('querying a database at an event', () => {
   })
 
   test('hides changes that are uncommitted or that a crash rolled back', async () => {
-    const files = lab('transactional-outbox')
+    const files = readOutboxLab()
     const code = {
       'order.ts': `import { db, handle, sleep } from 'orrery'
 await db.migrate('create table orders (id text primary key, item text)')
@@ -232,7 +233,7 @@ describe('query isolation', () => {
 
 let shared: ReturnType<typeof finishRun> | null = null
 const getOutboxRun = () => {
-  const spec = { lab: lab('transactional-outbox'), variant: 'pattern', scenario: 'crash-between' }
+  const spec = { lab: readOutboxLab(), variant: 'pattern', scenario: 'crash-between' }
   shared ??= finishRun({ ...spec, seed: 1 })
   return shared
 }
@@ -286,7 +287,7 @@ describe('querying the trace tables', () => {
 
   test('reproduces a run that the process has evicted', async () => {
     const { done, runQuery } = await finishRun({
-      lab: lab('transactional-outbox'),
+      lab: readOutboxLab(),
       variant: 'naive',
       scenario: 'crash-between',
       seed: 5,
@@ -298,7 +299,12 @@ describe('querying the trace tables', () => {
     const before = await runQuery(query)
     // A process retains only its last few runs.
     for (let seed = 10; seed < 15; seed++) {
-      await finishRun({ lab: lab('retry'), variant: 'pattern', scenario: 'blip', seed })
+      await finishRun({
+        lab: readLabFiles(labsFolder, 'retry'),
+        variant: 'pattern',
+        scenario: 'blip',
+        seed,
+      })
     }
     const again = await runQuery(query)
     expect(again.problem).toBeNull()

@@ -48,20 +48,6 @@ test.skipIf(!installedPostgresBinaries).each(waitingPrograms)(
   },
 )
 
-test.each([
-  ['a loop reuses its array of values', [1, 2, 3, { n: 4 }, { n: 5 }, expect.any(String)]],
-  ['a stream buffers 64 KiB', [false, false]],
-  ['a timeout that ends at the headers misses a stalled body', 'AbortError'],
-  ['a handler parses the first chunk of a large request', ['200', '200000']],
-  ['a large write reports backpressure', 'waited 0 times'],
-  ['a publisher that waits for drain stalls during a partition', 'finished'],
-  ['a signal aborts before the body is read', Array(2).fill(expect.stringMatching(/^AbortError/))],
-])('an archived revision keeps its result: %s', async (title, expected) => {
-  const spec = createSpec(programs.find((program) => program.title === title)!)
-  const archived = { ...spec, lab: { ...spec.lab, simulation: 8 } }
-  expect((await simulate(archived)).value).toEqual(expected)
-})
-
 const idle = { title: '', result: null, services: { api: 'const run = () => 1' } }
 
 test('a busy loop recommends blocking work', async () => {
