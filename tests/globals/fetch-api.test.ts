@@ -161,11 +161,13 @@ class Request {}
 const Headers = [new Request()], Response = Headers
 function fetch(to, method) { return call(to, method, Response.length) }
 function serve(method, run) { handle(method, run) }`,
-  `import { call, handle as serve, log } from 'orrery'
-const $fetch = call, $serve = null
-const fetch = (to, method) => $fetch(to, method)`,
 ])('runs a service that has its own fetch and serve: %#', async (head) => {
   const source = `${head}\nserve('go', async () => log(await fetch('second', 'go')))`
   const { first, error } = await runServicesAndCollectLogs(supervisor, source)
   expect([error, first]).toEqual([null, ['1', '1']])
+})
+
+test.each(['$fetch', '$serve'])('reserves the name %s', async (name) => {
+  const { error } = await runServicesAndCollectLogs(supervisor, `const ${name} = 1`)
+  expect(JSON.stringify(error)).toContain(`\`${name}\` is reserved`)
 })

@@ -87,9 +87,9 @@ test('injects the default faults into faultScenario', async () => {
   expect(failed).toMatchObject({ scenario: 'large', faults: [{ kind: 'crash' }] })
 })
 
-test('an exercise without editable can have additional keys', async () => {
+test('an exercise without editable cannot have additional keys', async () => {
   const fields = 'editable: undefined, start: undefined, difficulty: 2'
-  expect((await grade({}, fields)).error).toBeNull()
+  expect((await grade({}, fields)).error?.message).toContain("unknown key 'difficulty'")
 })
 
 test.each([

@@ -20,20 +20,12 @@ import {
   unavailableMemberAdvice,
 } from './unavailable-globals.ts'
 
-/**
- * Services of earlier releases could declare `$fetch` and `$serve`, so these variants are not
- * reserved. A file that mentions one calls the plain function instead.
- */
-export const unreservedVariants: ReadonlySet<string> = new Set(['fetch', 'serve'])
-
 /** The names that compiled code declares or receives as parameters. */
 export const compilerReservedNames: ReadonlySet<string> = new Set([
   '$c',
   '$default',
   ...instrumentationHookNames,
-  ...[...lineTrackedFunctionNames, ...lineTrackedDbMethods]
-    .filter((word) => !unreservedVariants.has(word))
-    .map((word) => `$${word}`),
+  ...[...lineTrackedFunctionNames, ...lineTrackedDbMethods].map((word) => `$${word}`),
   ...coroutineFunctionNames.map((word) => `$$${word}`),
 ])
 

@@ -26,7 +26,6 @@ import {
   getStatementRange,
   isFunctionNode,
 } from './ast-traversal.ts'
-import { unreservedVariants } from './check-identifiers.ts'
 import {
   type CoroutineNodes,
   findCoroutineHandlers,
@@ -453,12 +452,6 @@ class InstrumentationPass {
   }
 
   #getTrackedFunctionName(name: Identifier): string | null {
-    const sdkName = this.#resolveTrackedFunction(name)
-    if (sdkName === null || !unreservedVariants.has(sdkName)) return sdkName
-    return this.#sourceFile.text.includes(`$${sdkName}`) ? null : sdkName
-  }
-
-  #resolveTrackedFunction(name: Identifier): string | null {
     if (this.#free.has(name)) return globals.has(name.name) ? name.name : null
     const binding = this.#bindings?.names.bindingOf.get(name)
     const sdkName = binding && this.#bindings?.sdkNames.get(binding)

@@ -231,14 +231,9 @@ class Grader {
     return untested === passed ? this.#gradeRaces() : untested
   }
 
-  /**
-   * Rejects an answer that was not judged on a requirement on which the reference solution is.
-   * An archived revision is exempt, because a precondition that wrongly excludes a correct answer
-   * can no longer be corrected there.
-   */
+  /** Rejects an answer that was not judged on a requirement on which the reference solution is. */
   async #gradeUntestedRequirements(): Promise<GradingResult> {
-    const { lab, scope } = this.#spec
-    if (scope !== undefined || lab.simulation !== undefined) return passed
+    if (this.#spec.scope !== undefined) return passed
     const required = this.#definition.checks.filter(
       ({ name, id = name }) => !this.#suspended.has(name) && !this.#suspended.has(id),
     )

@@ -171,7 +171,7 @@ export async function describeInputEffects(
   subject: RunWithInputs,
   finished: FinishedRunOutcome,
 ): Promise<Pick<RunResult, 'checks' | 'movedFaults'>> {
-  const { spec, definition, session, baseline } = subject
+  const { definition, session, baseline } = subject
   const { live, faults, inputSettings } = session
   if (baseline === null && live === undefined) return { checks: finished.checks }
   const copy = structuredClone(finished)
@@ -180,13 +180,12 @@ export async function describeInputEffects(
     : copy
   // The traffic of an outside program is part of the system, and not an input of the user.
   if (live?.program !== undefined) return { checks: outcome.checks }
-  // The `live.json` of a current lab also declares which checks hold for any requests.
-  const hasLiveChecks = live !== undefined && spec.lab.simulation === undefined
   const checks = attributeChecksToInputs({
     outcome,
     baseline: baseline?.checks ?? [],
     hasTraffic: hasScenarioTraffic(inputSettings),
-    isDeclared: definition.requestRules !== undefined || hasLiveChecks,
+    // For a live run, `live.json` declares which checks hold for any requests.
+    isDeclared: definition.requestRules !== undefined || live !== undefined,
     excuses: await findExcuses(subject, outcome),
   })
   // A run that ended early lacks its later faults, whatever the inputs did.

@@ -13,8 +13,6 @@ function resolveList<T>(
 ): T[] {
   resetLabLoopBudget()
   if (typeof list !== 'function') return list ?? []
-  // An older lab can pass a helper whose second parameter has a default value, which must apply.
-  if (list.length < 2) return (list as (knobs: Knobs) => T[])(knobs)
   return list(knobs, createRandomChoiceApi(new SeededRandom(seed, stream)))
 }
 

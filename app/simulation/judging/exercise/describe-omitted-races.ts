@@ -13,8 +13,8 @@ const optionalRaces: RaceTestSummary['untested'] = {
 
 function needsRaceTests(exercise: Exercise, lab: LabFiles): boolean {
   if (exercise.needsRaceTests !== undefined) return exercise.needsRaceTests
-  // An archived revision or a lab in the user's folder can be older than this option.
-  if (lab.simulation !== undefined || lab.folder !== undefined) return true
+  // Nothing has verified that the exercises of a lab in the user's folder need no race tests.
+  if (lab.folder !== undefined) return true
   return [...(exercise.checklist ?? []), ...(exercise.constraints ?? [])].some(
     (item) => typeof item !== 'string' && item.trials?.includes('races'),
   )

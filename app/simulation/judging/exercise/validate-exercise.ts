@@ -74,19 +74,13 @@ const exerciseFields: Record<keyof Exercise, true> = {
   incident: true,
 }
 
-/**
- * Custom labs from earlier releases could have any additional keys and must still load. Without
- * `editable`, only a misspelling of `editable` itself is therefore an error.
- */
 function findUnknownKeyProblem(exercise: Exercise): string | null {
   const known = Object.keys(exerciseFields)
-  for (const key of Object.keys(exercise).filter((key) => !known.includes(key))) {
-    const closest = findClosestName(key, known)
-    if (exercise.editable === undefined && closest !== 'editable') continue
-    const advice = closest ? `Did you mean '${closest}'?` : `Valid keys: ${known.join(', ')}.`
-    return `has the unknown key '${key}'. ${advice}`
-  }
-  return null
+  const key = Object.keys(exercise).find((name) => !known.includes(name))
+  if (key === undefined) return null
+  const closest = findClosestName(key, known)
+  const advice = closest ? `Did you mean '${closest}'?` : `Valid keys: ${known.join(', ')}.`
+  return `has the unknown key '${key}'. ${advice}`
 }
 
 const skipKeys = ['scenarios', 'duplicate', 'crash', 'failedRequests']

@@ -28,7 +28,7 @@ export function listGradedChecks(exercise: Exercise, labChecks: readonly Check[]
 
 /**
  * Returns the rest of a sentence that starts with the exercise's name, or null if it is valid. An
- * exercise without `editable` ignores these fields, because earlier releases allowed it any key.
+ * exercise without `editable` does not use these fields.
  */
 export function findTaskProblem(
   exercise: Exercise,

@@ -46,15 +46,6 @@ export class DOMException extends Error {
   get code(): number {
     return legacyErrors.findIndex(([name]) => name === this.name) + 1
   }
-  /** Node.js has no setter, but programs of earlier releases could assign their own code. */
-  set code(value: number) {
-    Object.defineProperty(this, 'code', {
-      value,
-      writable: true,
-      enumerable: true,
-      configurable: true,
-    })
-  }
 }
 
 interface EventOptions {
