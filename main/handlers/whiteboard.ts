@@ -79,7 +79,7 @@ export function createWhiteboardHandlers(
     continueInCode: async (params) => {
       const challenge = designs.requireStage(params.challenge, params.stage, params.board)
       const generated = await designs.readDesign(challenge, params).catch(rejectInvalidDesign)
-      const files = recordRevision(generated.files, challenge)
+      const files = recordRevision(generated.files)
       // This model records the naming of the generated code.
       const model = challenge.own?.model as SystemModel | undefined
       const board = { ...params.board, ...(model && { model }) }

@@ -129,7 +129,7 @@ export class LabFolderReader {
   }
 }
 
-export function parseLab({ id, files, simulation }: LabFiles, isCustom: boolean): LoadedLab {
+export function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
   const markdown = files['note.md'] ?? ''
   const note = parseNote(markdown)
   const cards = parseFlashcards(files['cards.md'] ?? '')
@@ -146,7 +146,7 @@ export function parseLab({ id, files, simulation }: LabFiles, isCustom: boolean)
   const summary = faults.length === 0 ? 'This lab has no lesson.' : blankNote.summary
   return {
     id,
-    files: { id, files, ...(simulation !== undefined && { simulation }) },
+    files: { id, files },
     note: note.ok ? note.value : { ...blankNote, title: id, summary, markdown },
     cards: cards.ok ? cards.value : [],
     faults,

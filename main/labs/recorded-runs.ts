@@ -23,7 +23,7 @@ export function getRecordedRunName({ lab, ...settings }: RunSpec): string {
   const given = Object.entries(settings)
     .map(([name, value]) => `${name}=${stringifyLosslessJson(value)}`)
     .filter((setting) => !/^\w+=(undefined|false|\{\}|\[\])$/.test(setting))
-  const inputs = JSON.stringify([hashLabCode(lab), lab.simulation, given.sort()])
+  const inputs = JSON.stringify([hashLabCode(lab), given.sort()])
   return `${createHash('sha256').update(inputs).digest('hex')}.bin`
 }
 

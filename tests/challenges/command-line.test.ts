@@ -95,19 +95,21 @@ test('judges a board, and explains a damaged one without changing it', () => {
 test.each([
   ['board.json', `"revision": ${version},`, ['--board']],
   ['system.ts', `revision: ${version},`, []],
-])('judges by the revision in %s, or else by the released challenge', (file, entry, flags) => {
+])('refuses an earlier revision in %s, and reports a missing one', (file, entry, flags) => {
   const folder = `revision-${file}`
   run('start', 'url-shortener', folder, ...flags)
-  const practice = (...more: string[]) =>
-    run('run', 'url-shortener', folder, '--trial', 'basic', '--json', ...more)
-  edit(`${folder}/${file}`, entry, '')
-  const released = practice()
-  expect(released.stderr).toMatch(/archived revision 3 .*--revision current/s)
-  expect(JSON.parse(released.stdout)).toMatchObject({ platformVersion: 3, runs: 1 })
-  const current = practice('--revision', 'current')
-  expect(current.stderr).not.toContain('archived')
-  expect(JSON.parse(current.stdout)).toMatchObject({ platformVersion: version })
-  expect(practice('--revision', '99')).toMatchObject({ status: 2 })
+  const practice = () => run('run', 'url-shortener', folder, '--trial', 'basic', '--json')
+  expect(practice().stderr).toBe('')
+  const earlier = entry.replace(`${version}`, '3')
+  edit(`${folder}/${file}`, entry, earlier)
+  expect(practice()).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining(`set revision to ${version}`),
+  })
+  edit(`${folder}/${file}`, earlier, '')
+  const { stdout, stderr } = practice()
+  expect(stderr).toContain('names no revision, so the current rules apply')
+  expect(JSON.parse(stdout)).toMatchObject({ platformVersion: version, runs: 1 })
 })
 
 test('gives no verdict on a partial drawing', () => {

@@ -9,7 +9,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
-import { getWorkspaceFolder } from '../support/released-lab.ts'
+import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { browserTest, expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { getCurrentRevision, getWorkspaceFolder } from '../support/released-lab.ts'
+import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { openAbout } from './about-dialog.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot, type OrreryTestApp } from './orrery.ts'
@@ -118,8 +118,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   })
   const { variant, scenario, seed } = JSON.parse(readFileSync(saveForeignReplay(orrery), 'utf8'))
   const code = { 'shop.ts': `${foreignShop}// on a card\n` }
-  const revision = getCurrentRevision('retry')
-  const settings = { revision, variant, scenario, seed, knobs: {}, faults: [] }
+  const settings = { variant, scenario, seed, knobs: {}, faults: [] }
   const run = { ...settings, code, event: 5, check: 'A check' }
   const card = { lab: 'retry', question: 'What breaks next?', answer: 'Nothing.', run }
   const page = await orrery.open('#/labs')

@@ -7,7 +7,7 @@ import { browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 import { awaitWithinSeconds } from './waits.ts'
 
-const lab = 'transactional-outbox?revision=3'
+const lab = 'transactional-outbox'
 const warmRuns = 10
 
 test('measures UI response times', async ({ page, orrery }) => {

@@ -29,7 +29,7 @@ const hostile = {
 
 test('stays responsive with runaway code, and Stop always works', async ({ orrery }) => {
   orrery.preferExplore()
-  const page = await orrery.open('#transactional-outbox?revision=3')
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const stop = panes.bar.getByRole('button', { name: 'Stop', exact: true })

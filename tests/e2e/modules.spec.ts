@@ -1,7 +1,7 @@
 /** Tests creating, importing, and deleting a module in the editor. */
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { getWorkspaceFolder } from '../support/released-lab.ts'
+import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 

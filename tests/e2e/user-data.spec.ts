@@ -1,7 +1,7 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { readLabArchive } from '../../workers/lab-archive.ts'
+import { getWorkFolderName } from '../support/workspace-folder.ts'
 import { exportAllData } from './about-dialog.ts'
 import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
@@ -20,8 +20,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   const solved = ordering
     .replace('onHand: number', 'onHand: number; reserved: number; damaged: number')
     .replace('stock.onHand', 'stock.onHand - stock.reserved - stock.damaged')
-  const archive = readLabArchive(path.join(e2eRepositoryRoot, 'patterns'), 'bounded-contexts')
-  const current = `bounded-contexts@${archive.length + 1}`
+  const current = getWorkFolderName('bounded-contexts')
   const workspaceFile = `workspace/${current}/ordering.ts`
   const answerFile = `answers/${current}/translate-stock/ordering.ts`
   for (const name of [workspaceFile, answerFile]) {

@@ -14,7 +14,6 @@ import type { TraceRecordingSetup } from '../../app/simulation/session/run-input
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { readReleasedLab } from '../support/released-lab.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
@@ -75,11 +74,7 @@ function sampleRows(trace: TraceReader, fits: (row: number) => boolean, wanted: 
 test.for(cases)(
   'keeps the events before an injected fault in %s %s %s',
   async ([id, variant, scenario]) => {
-    // The released labs send their messages through the SDK, whereas the outbox uses a socket.
-    const lab =
-      id === 'delivery-semantics' || id === 'circuit-breaker'
-        ? readReleasedLab(id)
-        : readLabFiles(path.join(repositoryRoot, 'patterns'), id)
+    const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
     const spec: RunSpec = { lab, variant, scenario, seed: 7, knobs: {} }
     const { trace, messages } = await execute(spec)
     const branch = async (fault: Fault) => (await execute({ ...spec, faults: [fault] })).trace
@@ -127,7 +122,7 @@ test.for(cases)(
 )
 
 test('delivers a delayed message on time when a deliver fault targets it', async () => {
-  const lab = readReleasedLab('delivery-semantics')
+  const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'delivery-semantics')
   const spec: RunSpec = { lab, variant: 'pattern', scenario: 'lost-answers', seed: 7, knobs: {} }
   const { trace, messages } = await execute(spec)
   const late = sampleRows(trace, (row) => trace.kind(row) === EventKind.delay, 3)

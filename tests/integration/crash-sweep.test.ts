@@ -5,10 +5,10 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/judging/sweep/sampling.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
-import { readLabArchive } from '../../workers/lab-archive.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
 const supervisor = createRealSupervisor(0, 2)
 afterAll(() => supervisor.close())
@@ -33,25 +33,34 @@ function runsByTarget({ targets }: SweepCoverage): Record<string, number | strin
   return Object.fromEntries(targets.map(({ target, runs, skipped }) => [target, skipped ?? runs]))
 }
 
-/** The first revision of this lab has no databases, so its runs are short. */
-function inMemoryShop(scenario: string): RunSpec {
-  const id = 'cap-theorem'
-  const { files } = readLabArchive(path.join(repositoryRoot, 'patterns'), id).at(-1)!
-  return { ...shipped(id, scenario), lab: { id, files } }
-}
-
 /** The first shop keeps the stock in memory and makes no SDK call. */
+const shopFiles = {
+  'lab.ts': `import { constant, lab, scenario } from 'orrery'
+    const load = [1, 2].map((n) =>
+      constant({ to: 'shop#' + n, method: 'buy', rate: 10, startMs: 380 + 50 * n, count: 25 }))
+    export default lab({
+      services: { shop: { replicas: 2 } },
+      links: [{ from: 'shop', to: 'shop', latencyMs: [2, 6] }],
+      scenarios: { lamps: scenario({ title: 'Lamps', about: 'A test.', endMs: 4_000, load }) },
+    })`,
+  'checks.ts': `import { always } from 'orrery'
+    export default [always('no more is sold than there is', (run) => {
+      const { length } = run.requests().filter(({ outcome, result }) => outcome === 'ok' && result)
+      return length > 20 ? { because: length + ' of 20 lamps were sold' } : undefined
+    })]`,
+  'services/shop.ts': `import { call, handle, instances, self } from 'orrery'
+    const owner = instances('shop')[0]!
+    let left = 20
+    const take = () => left-- > 0
+    handle('take', take)
+    handle('buy', () => (self.instance === owner ? take() : call(owner, 'take')))`,
+}
 const stockInMemory: RunSpec = {
-  ...inMemoryShop('lamps'),
-  code: {
-    'shop.ts': `
-      import { call, handle, instances, knob, self } from 'orrery'
-      const owner = instances('shop')[0]!
-      let left = knob('stock')
-      const take = () => ({ sold: left-- > 0, left: Math.max(0, left) })
-      handle('take', take)
-      handle('buy', () => (self.instance === owner ? take() : call(owner, 'take')))`,
-  },
+  lab: { id: 'shop', files: shopFiles },
+  variant: 'pattern',
+  scenario: 'lamps',
+  seed: 1,
+  knobs: {},
 }
 
 test('an instance without SDK calls is crashed, and the finding can be reproduced', async () => {
@@ -118,7 +127,7 @@ test.each([
 ] as const)(
   'the coverage of %s with %i seeds is the same in one process and in two',
   async (mode, seeds) => {
-    const base = inMemoryShop('whole')
+    const base = stockInMemory
     const one = await sweep(base, { mode, seeds, max: 25 })
     const two = await sweep(base, { mode, seeds, max: 25 }, 2)
     expect(two.coverage).toEqual(one.coverage)
@@ -143,7 +152,9 @@ test('a stopped sweep reports the schedules that it did not reach', async () => 
 }, 120_000)
 
 test('the command line prints what was and was not tried', async () => {
-  const sweepArgs = ['sweep', 'cap-theorem', '--revision', '1', '--crash-points']
+  const folder = createTestFolder('orrery-sweep-')
+  writeFiles(folder, shopFiles)
+  const sweepArgs = ['sweep', folder, '--crash-points']
   const { out } = await runOrreryCli(...sweepArgs, '--max', '1')
   expect(out).toMatch(/^ {4}shop#2 +1 of \d+ points$/m)
   expect(out).toContain('shop#1: skipped because of --max.')

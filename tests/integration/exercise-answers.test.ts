@@ -1,5 +1,5 @@
 /** Each exercise that declares `editable` has its own saved answer in the app. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
@@ -8,7 +8,6 @@ import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
-import { encodeLabArchive, getLabArchivePath } from '../../workers/lab-archive.ts'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
@@ -22,29 +21,16 @@ const startingShop = createShop('// Charge here.')
 const schedule = { variant: 'mine', scenario: 'small', seed: 1, knobs: {}, faults: [] }
 
 const root = createSuiteFolder('orrery-answers-')
-beforeAll(() => {
-  for (const installation of ['released', 'rebuilt']) {
-    writeFiles(path.join(root, installation, 'patterns', lab), createPaymentLabFolder())
-  }
-  const archive = getLabArchivePath(path.join(root, 'rebuilt', 'patterns'), lab)
-  mkdirSync(path.dirname(archive), { recursive: true })
-  // An answer is carried over unless its starting code has changed.
-  const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
-    name,
-    text.replace('// Charge here.', 'const attempts = 1'),
-  ])
-  const released = { revision: 1, simulation: 2, files: Object.fromEntries(files) }
-  writeFileSync(archive, encodeLabArchive([released]))
-})
+beforeAll(() => writeFiles(path.join(root, 'patterns', lab), createPaymentLabFolder()))
 
-function openApp(files: Readonly<Record<string, string>> = {}, installation = 'released') {
+function openApp(files: Readonly<Record<string, string>> = {}) {
   const dataFolder = mkdtempSync(path.join(root, 'data-'))
   writeFiles(dataFolder, files)
   const app = startBackend({
     version: '0.0.0',
     host: 'node',
     dataFolder,
-    patternsFolder: path.join(root, installation, 'patterns'),
+    patternsFolder: path.join(root, 'patterns'),
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
   onTestFinished(() => app.close())
@@ -219,14 +205,4 @@ test('copying a lab copies its answers', async () => {
   expect(await readAnswers({ lab: copy.lab })).toEqual([{ [file]: solution }, {}])
   await client.resetFile({ lab: copy.lab, exercise: 'charge' })
   expect(await readAnswers()).toEqual([{ [file]: solution }, {}])
-})
-
-test('an answer stays with its revision after the lab is rebuilt', async () => {
-  const stored = { 'answers/payment/charge/shop.ts': solution }
-  const { client, read, readAnswers } = openApp(stored, 'rebuilt')
-  expect((await client.openLab({ lab })).revisions).toMatchObject({ revision: 1, edited: [1] })
-  expect(await readAnswers({ lab, revision: 2 })).toEqual([{}, {}])
-  await client.saveFile({ ...charge, revision: 2, file, text: '// again' })
-  expect(read('answers/payment@2/charge/shop.ts')).toBe('// again')
-  expect(await readAnswers({ lab, revision: 1 })).toEqual([{ [file]: solution }, {}])
 })

@@ -10,8 +10,8 @@ import type { Story } from '../../app/model/protocol/story-types.ts'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createPaymentLab } from '../fixtures/payment-lab.ts'
+import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { readReleasedLab } from '../support/released-lab.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { runWithTrace } from '../support/traced-run.ts'
 
@@ -26,9 +26,7 @@ async function run(spec: Parameters<typeof supervisor.run>[0]) {
 }
 
 async function gradeStartingCode(id: string, exercise: string): Promise<Story> {
-  // Only the released revision has this exercise.
-  const isRetired = exercise === 'prevent-stale-fills'
-  const lab = isRetired ? readReleasedLab(id) : readLabFiles(labsFolder, id)
+  const lab = readLabFiles(labsFolder, id)
   const { verdict } = await supervisor.grade({ lab, exercise, code: {}, explain: true }).done
   return verdict.context!.story
 }
@@ -100,9 +98,7 @@ test.each([
   ],
   ['rolling-deployment', 'drop-column', 'Keep the old column', /alter table users.*version: 'v5'/s],
 ])('the story of %s/%s shows the cause of "%s"', async (id, exercise, title, expected) => {
-  const lab = ['distributed-data-consistency', 'exchanges', 'stateless-services'].includes(id)
-    ? readReleasedLab(id)
-    : readLabFiles(labsFolder, id)
+  const lab = readLabFiles(labsFolder, id)
   const { lab: description, solutions } = await supervisor.describe(lab)
   const spec = description!.exercises.find((item) => item.id === exercise)!
   const { wrong } = solutions!.find((item) => item.exercise === exercise)!
@@ -120,7 +116,7 @@ test('a crash that ends a connection is shown, and an earlier success is not bla
 })
 
 test('the request that ends with the last event is part of the history', async () => {
-  const lab = readReleasedLab('transactional-outbox')
+  const lab = readOutboxLab()
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const { rows } = tellStory(done, { event: 0, subject: 'o-503' })
   const { event } = rows.find(({ kind }) => kind === 'response')!
@@ -147,7 +143,7 @@ test('a curve shows what the check has counted, whatever its message says', asyn
 })
 
 test('a lab with explicit subjects has the same history for any message', async () => {
-  const { id, files } = readReleasedLab('transactional-outbox')
+  const { id, files } = readOutboxLab()
   const checks = `import { always } from 'orrery'
 export const explicitSubjects = true
 export default [
@@ -167,7 +163,7 @@ export default [
 })
 
 test('without evidence, any sentence that cites the same values has the same history', async () => {
-  const lab = readReleasedLab('transactional-outbox')
+  const lab = readOutboxLab()
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const check = done.result.checks.find(({ held }) => !held)!
   const { event } = tellStory(done, toStoryWitness(check)).rows[0]!
@@ -194,7 +190,7 @@ test('a long series shows its start and its end', async () => {
 })
 
 test('a crash belongs only to the history of the order that it interrupted', async () => {
-  const lab = readReleasedLab('transactional-outbox')
+  const lab = readOutboxLab()
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
   const lost = tellStory(done, toStoryWitness(done.result.checks.find(({ held }) => !held)!))
   expect(format(lost)).toMatch(/of o-505.*\+ orders id: 'o-505'.*order crashes/s)

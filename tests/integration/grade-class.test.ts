@@ -5,10 +5,15 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
 import { formatHandIn } from '../../app/analysis/formats/hand-in.ts'
-import { challengePlatform } from '../../app/design/challenge/platform.ts'
-import { readLabArchive } from '../../workers/lab-archive.ts'
+import { simulationVersion } from '../../app/analysis/replay/replay-format.ts'
+import { hashGradedCode } from '../../app/content/rebase/hash-graded-code.ts'
+import { hashChallenge } from '../../app/design/challenge/hash-challenge.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { openDataFolder } from '../compatibility/release-samples.ts'
 import { createZip } from '../fixtures/create-zip.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
+import { labsFolder } from '../support/test-scope.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const cwd = createSuiteFolder('orrery-class-')
@@ -27,6 +32,10 @@ const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 const exercise = 'cap-the-backoff'
 const assigned = ['--lab', 'retry', '--exercise', exercise]
 const timeout = 300_000
+const designVersions = {
+  simulation: simulationVersion,
+  labHash: hashChallenge(readChallenges(labsFolder).find(({ id }) => id === 'url-shortener')!),
+}
 
 type Result = Record<'student' | 'status' | 'reason', string>
 
@@ -87,9 +96,8 @@ test('passes 15 correct answers that were saved awkwardly', { timeout }, async (
 })
 
 test('passes 16 correct answers as learning platforms deliver them', { timeout }, async () => {
-  const revision = readLabArchive(path.join(root, 'patterns'), 'retry').length + 1
   const [shop, cap] = [`import './lib/cap.ts'\n${good}`, 'export const cap = 1']
-  const handIn = formatHandIn({ lab: 'retry', exercise, revision, files: { 'shop.ts': good } })
+  const handIn = formatHandIn({ lab: 'retry', exercise, files: { 'shop.ts': good } })
   const zip = createZip({
     'canvas01_101_9001_retry.hand-in.json': handIn,
     'canvas02_LATE_102_9002_retry.hand-in-1.json': handIn,
@@ -118,7 +126,7 @@ test('passes 16 correct answers as learning platforms deliver them', { timeout }
     'zipped-16.zip': createZip({ 'homework.zip': createZip({ 'answer/shop.ts': good }) }),
   })
   writeFileSync(path.join(cwd, 'class.zip'), zip)
-  await grade('class.zip', {}, [...assigned, '--revision', `${revision}`])
+  await grade('class.zip', {}, assigned)
   const table = read('class-grades/grades.csv')
   expect(table.match(/,(passed|failed|ungraded),/g)).toEqual(Array(16).fill(',passed,'))
   expect(table).toMatch(/^canvas02,passed,.*,102$/m)
@@ -148,7 +156,7 @@ test('says whether it used a sandbox, and shortens an answer’s error', { timeo
 })
 
 test('judges designs at the stage that the teacher names', { timeout }, async () => {
-  const design = { challenge: 'url-shortener', revision: challengePlatform.version }
+  const design = { challenge: 'url-shortener', ...designVersions }
   await orrery('challenge', 'reference', design.challenge, 'later', '--board', '--stage', '4')
   // An unfinished board fails without a run.
   const board = JSON.stringify({ ...JSON.parse(read('later/board.json')), tables: {} })
@@ -176,7 +184,7 @@ test('separates wrong answers from those that cannot be graded', { timeout }, as
     'misnamed/homework.ts': good,
     'module/src/Shop (1).ts': `import './lib/shop.ts'\n${good}`,
     'module/src/lib/shop.ts': 'export const limit = 1',
-    'other.json': formatHandIn({ lab: 'retry', exercise: 'other', revision: 1, files: {} }),
+    'other.json': formatHandIn({ lab: 'retry', exercise: 'other', files: {} }),
     'two/shop.ts': good,
     'two/shop (1).ts': `${start}// First attempt`,
     'wrong-file/answer.docx': '',
@@ -196,9 +204,8 @@ test('separates wrong answers from those that cannot be graded', { timeout }, as
 })
 
 test('grades hand-in files without options', { timeout }, async () => {
-  const revision = readLabArchive(path.join(root, 'patterns'), 'retry').length + 1
-  const answer = { lab: 'retry', exercise, revision, files: { 'shop.ts': good } }
-  const design = { challenge: 'url-shortener', stage: 1, revision: challengePlatform.version }
+  const answer = { lab: 'retry', exercise, files: { 'shop.ts': good } }
+  const design = { challenge: 'url-shortener', stage: 1, ...designVersions }
   await orrery('challenge', 'reference', design.challenge, 'board', '--board')
   const files = {
     'answer.json': formatHandIn(answer),
@@ -206,13 +213,14 @@ test('grades hand-in files without options', { timeout }, async () => {
     'code/a.json': formatHandIn({ ...design, files: { 'system.ts': 'export default {}' } }),
     'cut.json': formatHandIn(answer).slice(0, 200),
     'exported.json': read('board/board.json'),
-    'newer.json': formatHandIn({ ...answer, revision: 99 }),
-    'other.json': formatHandIn({ ...design, appVersion: '9.1.0', revision: 99, files: {} }),
-    'released.json': formatHandIn({
+    'newer.json': JSON.stringify({ ...JSON.parse(formatHandIn(answer)), version: 99 }),
+    'other.json': formatHandIn({
       ...design,
-      revision: 3,
-      files: { 'board.json': read('board/board.json') },
+      appVersion: '9.1.0',
+      labHash: 'other',
+      files: { 'system.ts': '' },
     }),
+    'removed.json': formatHandIn({ ...answer, appVersion: '0.8.0', exercise: 'removed' }),
     'source/shop.ts': good,
   }
   expect(await grade('saved', files)).toEqual({
@@ -221,10 +229,68 @@ test('grades hand-in files without options', { timeout }, async () => {
     code: expect.stringMatching(/^failed system\.ts/),
     cut: expect.stringMatching(/^ungraded .*damaged/),
     exported: expect.stringMatching(/^ungraded .*--challenge/),
-    newer: expect.stringMatching(/^ungraded .*99/),
-    other: expect.stringMatching(/^ungraded .*9\.1\.0.*--revision current/),
-    released: expect.stringMatching(/^ungraded .*PostgreSQL server/),
+    newer: expect.stringMatching(/^ungraded .*newer version/),
+    other: expect.stringMatching(/^ungraded .*Orrery 9\.1\.0/),
+    removed: expect.stringMatching(/^ungraded .*does not have.*Orrery 0\.8\.0/),
     source: expect.stringMatching(/^ungraded .*--lab/),
+  })
+})
+
+test('a failure counts only with the same lab and simulation', { timeout }, async () => {
+  const versions = await openDataFolder({}).call('readHandInVersions', { lab: 'retry' })
+  const save = (code: string, changes: object) =>
+    formatHandIn({
+      lab: 'retry',
+      exercise,
+      appVersion: '7.0.0',
+      ...versions,
+      files: { 'shop.ts': code },
+      ...changes,
+    })
+  const released = JSON.parse(
+    readFileSync(
+      path.join(root, 'tests/compatibility/d54be2ef9/hand-ins', `retry-${exercise}.hand-in.json`),
+      'utf8',
+    ),
+  )
+  const files = {
+    'same.json': save(start, {}),
+    'lab.json': save(start, { labHash: 'other' }),
+    'simulation.json': save(start, { simulation: simulationVersion + 1 }),
+    'passing.json': save(good, { labHash: 'other' }),
+    'released.json': JSON.stringify({ ...released, files: { 'shop.ts': start } }),
+  }
+  expect(await grade('versions', files)).toEqual({
+    same: expect.stringMatching(/^failed ./),
+    lab: expect.stringMatching(/^ungraded .*assignment\. Grade it with Orrery 7\.0\.0/),
+    simulation: expect.stringMatching(/^ungraded .*simulation\. Grade it with Orrery 7\.0\.0/),
+    passing: 'passed',
+    released: expect.stringMatching(/^ungraded .*Grade it with Orrery 0\.9\.0/),
+  })
+  expect(read('versions-grades/grades.csv')).toContain(`passing,passed,retry ${exercise},7.0.0,`)
+})
+
+test('the students’ copy of a lab counts as the teacher’s lab', { timeout }, async () => {
+  const { files } = readLabFiles(labsFolder, 'retry')
+  writeFiles(path.join(cwd, 'quiz'), files)
+  const copy = Object.entries(files)
+    .filter(([name]) => !name.endsWith('.patch') || name.endsWith('/start.patch'))
+    .map(([name, text]) => [
+      `labs/exam/${name}`,
+      text.replaceAll(/(?<=answer:\s+').*(?=',)/g, 'Hidden.'),
+    ])
+  const versions = await openDataFolder(Object.fromEntries(copy)).call('readHandInVersions', {
+    lab: 'exam',
+  })
+  const handIn = { lab: 'exam', exercise, ...versions, files: { 'shop.ts': start } }
+  const labHash = hashGradedCode({ ...files, 'checks.ts': 'export default []' })
+  const answers = {
+    'same.json': formatHandIn(handIn),
+    'other.json': formatHandIn({ ...handIn, labHash }),
+  }
+  expect(await grade('exam', answers, ['--lab', './quiz', '--exercise', exercise])).toEqual({
+    same: expect.stringMatching(/^failed ./),
+    other: expect.stringMatching(/^ungraded .*differs from \S*quiz/),
   })
 })
 

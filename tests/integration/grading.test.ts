@@ -6,19 +6,12 @@ import { afterAll, expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
-import { readLabArchive } from '../../workers/lab-archive.ts'
+import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
-const folder = path.join(repositoryRoot, 'patterns')
-/** These tests need fixed run counts and texts, so they use an archived revision. */
-const revision = 2
-const lab = {
-  id: 'transactional-outbox',
-  files: readLabArchive(folder, 'transactional-outbox').find((item) => item.revision === revision)!
-    .files,
-}
-const exercise = 'announce-a-cancellation'
+const lab = readOutboxLab()
+const exercise = 'publish-holds'
 const supervisor = createRealSupervisor()
 
 /** Returns the reference solution with `statement` inserted before `anchor`. */
@@ -44,7 +37,7 @@ test('reports a failed run that can be reproduced exactly', async () => {
   const { solved, runs, failed, variant, error } = await grade()
   expect([solved, runs, variant, error]).toEqual([false, 6, 'pattern', null])
   const { check, because, event, problem, ...schedule } = failed!
-  expect(because).toMatch(/^o-\d+ is stored, and nobody heard of its hold$/)
+  expect(because).toMatch(/^o-\d+ is stored, but was never held$/)
   expect(problem).toBeNull()
   const again = await supervisor.run({ lab, variant, code, exercise, ...schedule }).done
   expect(again.result.checks[0]).toMatchObject({ name: check, witness: { event, because } })
@@ -126,21 +119,21 @@ test('grades a submission and shows the hint and solution on the command line', 
 }, async () => {
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
-  const args = ['exercise', lab.id, exercise, '--revision', `${revision}`]
+  const args = ['exercise', path.join(repositoryRoot, 'tests/fixtures', lab.id), exercise]
   const verdict = await runOrreryCli(...args, '--code', answer)
   expect(verdict).toMatchObject({
     code: 0,
-    out: expect.stringContaining('nobody heard of its hold'),
+    out: expect.stringContaining('was never held'),
   })
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
-  expect(again).toMatch(/--scenario crash-between --seed 1 --exercise announce-a-cancellation/)
+  expect(again).toMatch(/--scenario crash-between --seed 1 --exercise publish-holds/)
   const json = await runOrreryCli(...args, '--code', answer, '--json')
   expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 6, failed: { seed: 1 } })
   rmSync(answer, { recursive: true })
   expect((await runOrreryCli(...args, '--hint')).out).toMatch(/the topic is a column/)
   const solution = await runOrreryCli(...args, '--solution')
   expect(solution.out).toMatch(/^order\.ts:\d+\n {2}.*\n {2}.*\n\+ {5}if \(quantity >= 3\) \{\n/)
-  expect(solution.out).toMatch(/It would hear that an order is held/)
+  expect(solution.out).toMatch(/Both events commit with the order/)
 })
 
 test('lets a SQL check read the metric totals of its run', async () => {

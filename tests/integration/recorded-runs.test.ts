@@ -76,7 +76,6 @@ test.each<[string, Partial<RunSpec>]>([
   ['faults', { withoutScenarioFaults: true }],
   ['host', { host: 'threads' }],
   ['views', { lab: { ...lab, files: { ...lab.files, 'views.ts': '' } } }],
-  ['simulation version', { lab: { ...lab, simulation: 1 } }],
 ])('a change to the %s needs a new run', (_, change) => {
   expect(findRecordedRun({ ...spec, ...change })).toBeNull()
 })

@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import {
   expandSharedFileName,
-  isModuleFile,
   type LabFileMap,
   listServiceFileNames,
   resolveVariantFiles,
@@ -18,13 +17,7 @@ import type { SharedManifest } from '../../app/model/lab/shared-manifest.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { readTextArgument } from './args/read-text-argument.ts'
 import { UsageError } from './args/usage-error.ts'
-import { statIfPresent } from './lab-folder/paths.ts'
-import {
-  isTestOrDeclaration,
-  listNestedSources,
-  mapLabFileNames,
-  readModules,
-} from './read-modules.ts'
+import { isTestOrDeclaration, mapLabFileNames, readModules } from './read-modules.ts'
 
 /** Names that look like source code, including `order.js`, `order.TS`, and `order.ts.txt`. */
 const sourceName = /\.[cm]?[jt]sx?(?:\.|$)/i
@@ -107,28 +100,6 @@ export function readCodeFolder(
   }
   for (const warning of modules.warnings) warn(warning)
   return code
-}
-
-/**
- * Returns the files that {@link readCodeFolder} matches with services, and the modules, for
- * selecting a revision. It reports no errors, and an unreadable file is empty.
- */
-export function previewCodeFolder(folder: string | null): LabFileMap {
-  if (folder === null) return {}
-  const source = [path.join(folder, 'services'), folder].find((name) =>
-    statIfPresent(name)?.isDirectory(),
-  )
-  if (source === undefined) return {}
-  const read = (file: string): string => {
-    try {
-      return readSourceText(source, file)
-    } catch {
-      return ''
-    }
-  }
-  const modules = listNestedSources(source, []).filter((file) => isModuleFile(toLabFileName(file)))
-  const files = mapLabFileNames([...listSources(source), ...modules])
-  return Object.fromEntries([...files].map(([name, file]) => [name, read(file)]))
 }
 
 /** Hidden files are skipped because editors and operating systems create them. */

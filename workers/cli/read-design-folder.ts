@@ -1,8 +1,10 @@
 import { readdirSync } from 'node:fs'
 import type { Challenge, DesignFiles } from '../../app/design/challenge/challenge-library.ts'
+import { hasCurrentRules } from '../../app/design/challenge/challenge-revision.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import type { JudgingRequest } from '../../app/design/challenge/judge-design.ts'
 import { parseSystem, systemFile } from '../../app/design/challenge/parse-system.ts'
+import { challengePlatform } from '../../app/design/challenge/platform.ts'
 import { type BoardDesign, buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { getKit } from '../../app/design/whiteboard/kit-library.ts'
 import { boardFile, maxBoardLength, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
@@ -12,14 +14,30 @@ import { joinFolderPath, statIfPresent } from './lab-folder/paths.ts'
 import { readSourceText } from './read-code-folder.ts'
 import { isTestOrDeclaration, readModules } from './read-modules.ts'
 
-const firstBoardRevision = 3
-
-/** Returns the revision that the board or the design in a folder names. */
-export function readDesignRevision(folder: string, { spec }: Challenge): number | undefined {
-  const ignore = (): void => {}
-  const text = readBoardText(folder, ignore)
-  if (text !== null) return parseBoard(text).revision
-  return parseSystem(readDesignFolder(folder, ignore)[systemFile]!, spec).revision
+/**
+ * Throws a {@link UsageError} if the board or the design in a folder names a revision that has
+ * other rules than the current one.
+ */
+export function requireCurrentRevision(
+  folder: string,
+  { spec }: Challenge,
+  warn: (line: string) => void,
+): void {
+  const text = readBoardText(folder, warn)
+  const file = text === null ? systemFile : boardFile
+  const { revision } =
+    text === null
+      ? parseSystem(readDesignFolder(folder, warn)[systemFile]!, spec)
+      : parseBoard(text)
+  const { version } = challengePlatform
+  if (revision === undefined) {
+    warn(`${file} names no revision, so the current rules apply, which are revision ${version}.`)
+  } else if (!hasCurrentRules(revision)) {
+    throw new UsageError(
+      `${file} is written for revision ${revision} of the challenge, but this version of Orrery ` +
+        `has only revision ${version}. To use its rules, set revision to ${version} in that file.`,
+    )
+  }
 }
 
 /** Returns the code in a folder, or the code that its board generates. */
@@ -30,10 +48,6 @@ export function readBoardOrDesign(
 ): { files: DesignFiles; drawn?: BoardDesign } {
   const text = readBoardText(folder, warn)
   if (text === null) return { files: readDesignFolder(folder, warn) }
-  if (challenge.archivedPlatform && challenge.archivedPlatform.version < firstBoardRevision)
-    throw new UsageError(
-      `A board needs revision ${firstBoardRevision} or later. Specify --revision current.`,
-    )
   const kit = getKit(challenge)
   const drawn = buildBoardDesign(kit, parseBoard(text, kit), stage)
   return { files: drawn.files, drawn }

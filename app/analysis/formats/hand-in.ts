@@ -1,12 +1,14 @@
 /** The file that a student hands in. It contains no verdict, because the teacher grades it. */
 
-export const handInFormat = { format: 'orrery-hand-in', version: 1 } as const
+export const handInFormat = { format: 'orrery-hand-in', version: 2 } as const
 
 interface HandInContents {
   /** The version of Orrery that saved the file. Absent before 0.6.0. */
   readonly appVersion?: string | undefined
-  /** The revision of the lab, or the version of the challenge platform. */
-  readonly revision: number
+  /** The simulation version. Absent before 0.10.0. */
+  readonly simulation?: number | undefined
+  /** The hash of the code that grades the lab or the challenge. Absent before 0.10.0. */
+  readonly labHash?: string | undefined
   /** The edited files of an answer, all files of a design, or only `board.json`. */
   readonly files: Readonly<Record<string, string>>
 }

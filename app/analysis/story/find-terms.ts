@@ -140,7 +140,7 @@ function findDeclaredTerms(
   }
 }
 
-/** Archived labs, challenges, and some custom labs cite their keys and values only in a message. */
+/** Challenges and some custom labs cite their keys and values only in a message. */
 function findTermsInMessage(
   trace: TraceReader,
   index: StepIndex,

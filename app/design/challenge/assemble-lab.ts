@@ -41,8 +41,8 @@ export function prepareDesign(challenge: Challenge, files: DesignFiles): Prepare
     const reason = 'The file is missing. It declares the services and databases of a design.'
     throw new DesignError(systemFile, undefined, reason)
   }
-  const { spec, archivedPlatform } = challenge
-  const system = resolveSystem(parseSystem(source, spec), spec, archivedPlatform)
+  const { spec } = challenge
+  const system = resolveSystem(parseSystem(source, spec), spec)
   for (const file of Object.values(system.files)) {
     if (Object.hasOwn(files, file)) continue
     const reason = `The file is missing. Create it, or remove the service from ${systemFile}.`
@@ -81,15 +81,15 @@ function listScenarios({ trials }: ChallengeSpec, { machines }: ResolvedSystem):
  */
 export function assembleDesignLab(design: PreparedDesign, scenario?: string): LabFiles {
   const { challenge, system, scenarios } = design
-  const { id, spec, library, archivedPlatform } = challenge
+  const { id, spec, library } = challenge
   const trial = spec.trials[scenarios.find((item) => item.id === scenario)?.trial ?? '']
   const usesServer = trial?.overlappingTransactions ?? false
   const setup: Omit<ChallengeLabSetup, 'challenge'> = {
-    platform: archivedPlatform ?? challengePlatform,
+    platform: challengePlatform,
     system,
     scenarios,
     usesServer,
-    ...(archivedPlatform?.version !== 1 && { salt: deriveSalt(design.files) }),
+    salt: deriveSalt(design.files),
   }
   const files: Record<string, string> = {
     'lab.ts': `import challenge from './${labSupportFolder}/${id}/challenge.ts'

@@ -1,7 +1,7 @@
 /** Finds the challenges, their designs, and the building blocks in `resources/challenges`. */
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import { resolveRelativePath } from '../../model/lab/support-files.ts'
-import type { ChallengePlatform, ChallengeSpec, SystemDeclaration } from './challenge-types.ts'
+import type { ChallengeSpec, SystemDeclaration } from './challenge-types.ts'
 import { parseDefaultExport } from './parse-literal.ts'
 import { systemFile } from './parse-system.ts'
 
@@ -15,8 +15,6 @@ export interface Challenge {
   readonly library: LabFileMap
   /** The learner's own words for the items of a compiled kit, by their names. */
   readonly labels?: ReadonlyMap<string, string>
-  /** Present if this is the challenge of a released platform version. */
-  readonly archivedPlatform?: ChallengePlatform
   /** Present for one of the user's own designs, all of which have the same challenge ID. */
   readonly own?: { readonly id: string; readonly model: object }
 }

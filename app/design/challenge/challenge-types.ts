@@ -147,7 +147,7 @@ export interface ChallengeTrial {
 
 /** The default export of a design's `system.ts`. */
 export interface SystemDeclaration {
-  /** The platform version by which the command line judges the design. */
+  /** The platform version that the design is written for. */
   readonly revision?: number
   /** The service that receives the users' requests. */
   readonly entry: string

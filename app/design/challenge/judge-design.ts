@@ -10,7 +10,6 @@ import {
 } from './assemble-lab.ts'
 import { describeBlockedStart, hasStarted } from './blocked-starts.ts'
 import { type Challenge, type DesignFiles, listStageTrials } from './challenge-library.ts'
-import { getRevision } from './challenge-revision.ts'
 import { DesignError } from './design-error.ts'
 import { type DesignRun, type DesignRunner, readTrace } from './design-run.ts'
 import { findEstimatedTrial } from './design-workspace.ts'
@@ -32,6 +31,7 @@ import {
 } from './list-requirements.ts'
 import { analyzeOverload } from './overload.ts'
 import { type PlannedRun, planRaceRuns, planRuns, type RunSelection } from './plan-runs.ts'
+import { challengePlatform } from './platform.ts'
 import {
   type Bottleneck,
   findBottleneck,
@@ -316,7 +316,7 @@ function createVerdict({ challenge, stage }: VerdictSubject, findings: Findings)
     complete,
     ...(passed && !complete && { provisional: true }),
     ...findings,
-    platformVersion: getRevision(challenge),
+    platformVersion: challengePlatform.version,
   }
 }
 

@@ -23,12 +23,8 @@ import { challengePlatform } from './platform.ts'
 export function resolveSystem(
   declared: SystemDeclaration,
   { externalServices = [], callCpuMs = {} }: ChallengeSpec,
-  platform = challengePlatform,
 ): ResolvedSystem {
-  if (platform.version === 1 && (declared.caches || declared.logs || declared.objectStore)) {
-    const reason = 'Revision 1 has no caches, logs, or object store. Use a later revision.'
-    throw new DesignError(systemFile, undefined, reason)
-  }
+  const platform = challengePlatform
   const services: Record<string, ServiceSpec> = {}
   const files: Record<string, string> = {}
   const machines = new Map<string, Machine>()

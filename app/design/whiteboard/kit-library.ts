@@ -1,6 +1,7 @@
 /** Finds a challenge's kit and boards. This loads the parser, so import it on demand. */
+
 import type { Challenge } from '../challenge/challenge-library.ts'
-import { getRevision } from '../challenge/challenge-revision.ts'
+import { challengePlatform } from '../challenge/platform.ts'
 import type { Board } from './board-types.ts'
 import type { Kit } from './kit-types.ts'
 import { parseBoard } from './parse-board.ts'
@@ -18,7 +19,7 @@ function readBoard(challenge: Challenge, name: string): Board {
   const board = JSON.parse(challenge.library[`${challenge.id}/whiteboard/${name}.json`]!)
   // The parser orders the keys as it does for a stored board.
   return parseBoard(
-    JSON.stringify({ ...board, revision: getRevision(challenge) }),
+    JSON.stringify({ ...board, revision: challengePlatform.version }),
     getKit(challenge),
   )
 }

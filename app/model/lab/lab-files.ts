@@ -27,8 +27,8 @@ export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts', 'views
 const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 
 /**
- * Matches the files that present or verify a shipped lab. They are not an input of a run or part of
- * a revision, and a copy of the lab does not have them.
+ * Matches the files that present or verify a shipped lab. They are not an input of a run, and a
+ * copy of the lab does not have them.
  */
 export const isCatalogFile = (path: string): boolean =>
   /^(?:(?:exercises\/[\w-]+\/)?charts\.json|live\.json|record\.json|recordings\.br|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(

@@ -3,7 +3,8 @@ import { appVersionSchema, labIdSchema } from './input-schemas.ts'
 
 const contents = {
   appVersion: appVersionSchema.optional(),
-  revision: z.int().positive(),
+  simulation: z.int().positive().optional(),
+  labHash: z.string().optional(),
   // The files are written next to the reports, so a name must not lead out of that folder.
   files: z.record(z.string().regex(/^(\w[\w.-]*\/)*\w[\w.,@-]*\.(ts|proto|json)$/), z.string()),
 }

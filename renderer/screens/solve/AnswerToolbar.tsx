@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
-import labRevisions from '../../../resources/lab-revisions.json'
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -132,12 +131,11 @@ function runInExplore(): void {
 function MoreActions({ lab, exercise }: { lab: OpenLabState; exercise: ExerciseDescription }) {
   const { contents, edits, file, comparedVariant } = lab
   const handIn = () =>
-    saveHandIn({
+    saveHandIn(contents.summary.id, {
       lab: contents.summary.id,
       exercise: exercise.alias ?? exercise.id,
-      revision: (labRevisions as Record<string, number>)[contents.summary.id] ?? 1,
       files: getGradedEdits(lab, exercise.id),
-    })
+    }).catch(showError)
   return (
     <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreActions')} />}>
       <MenuItem onSelect={runInExplore}>{t('exercise.runInExplore')}</MenuItem>

@@ -12,25 +12,25 @@ import type { StageState } from './model/use-stage-state.ts'
 
 async function toFiles(board: Board): Promise<DesignFiles> {
   const { boardFile, formatBoard } = await loadBoardParser()
-  return { [boardFile]: formatBoard(board) }
+  return { [boardFile]: formatBoard({ ...board, revision: challengePlatform.version }) }
 }
 
-async function saveCurrent({ challenge, stage, design }: StageState): Promise<void> {
+async function saveCurrent({ contents, challenge, stage, design }: StageState): Promise<void> {
   const files = design.mode === 'code' ? design.files : await toFiles(design.board)
-  saveHandIn({ challenge: challenge.id, stage, revision: challengePlatform.version, files })
+  await saveHandIn(contents.summary.id, { challenge: challenge.id, stage, files })
 }
 
 /** Saves the design as it passed, because a later stage can exceed this one's budget. */
-async function savePassed(result: DesignResult): Promise<void> {
-  const { challenge, stage, board, designHash, platformVersion: revision } = result
+async function savePassed(lab: string, result: DesignResult): Promise<void> {
+  const { challenge, stage, board, designHash } = result
   const files = board
     ? await toFiles(board)
     : (await getRpcClient().readPassedDesign({ challenge, designHash })).files
-  saveHandIn({ challenge, stage, revision, files })
+  await saveHandIn(lab, { challenge, stage, files })
 }
 
 export function HandInItems({ state }: { state: StageState }) {
-  const { challenge, results, stage, verdict } = state
+  const { contents, challenge, results, stage, verdict } = state
   const passes = challenge.spec.stages.flatMap(
     (_, index) => results.findLast((result) => result.passed && result.stage === index + 1) ?? [],
   )
@@ -38,7 +38,10 @@ export function HandInItems({ state }: { state: StageState }) {
   return (
     <>
       {passes.map((result) => (
-        <MenuItem key={result.stage} onSelect={() => savePassed(result).catch(showError)}>
+        <MenuItem
+          key={result.stage}
+          onSelect={() => savePassed(contents.summary.id, result).catch(showError)}
+        >
           {t('save.handInPassed', { stage: result.stage })}
         </MenuItem>
       ))}

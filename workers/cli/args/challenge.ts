@@ -1,6 +1,5 @@
 import { maxChallengeSeed } from '../../../app/design/challenge/assemble-lab.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
-import { parseRevisionArg, type RevisionArg } from './revision.ts'
 import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The flags that each action accepts in addition to `--json`. */
@@ -9,8 +8,8 @@ const flagsByAction = {
   show: [],
   start: ['board'],
   reference: ['stage', 'board'],
-  run: ['stage', 'trial', 'seed', 'revision', 'fail-on-violation', 'require-race-tests'],
-  submit: ['stage', 'revision', 'fail-on-violation', 'require-race-tests'],
+  run: ['stage', 'trial', 'seed', 'fail-on-violation', 'require-race-tests'],
+  submit: ['stage', 'fail-on-violation', 'require-race-tests'],
 } as const satisfies Record<string, readonly string[]>
 
 /** The arguments of the `challenge` command. Those that the action does not take are empty. */
@@ -21,7 +20,6 @@ export interface ChallengeArgs {
   readonly stage: number | null
   readonly trial: string | null
   readonly seed: number
-  readonly revision?: RevisionArg
   readonly failOnViolation: boolean
   readonly requireRaceTests?: true
   readonly board?: true
@@ -63,7 +61,6 @@ export function parseChallengeArgs(
     failOnViolation: flagValues.has('fail-on-violation'),
     ...(flagValues.has('require-race-tests') && { requireRaceTests: true }),
     ...(flagValues.has('board') && { board: true }),
-    ...parseRevisionArg(flagValues),
     json: flagValues.has('json'),
   }
 }

@@ -1,11 +1,9 @@
-import { parseRevisionArg, type RevisionArg } from './revision.ts'
 import { parseServiceArg, type ServiceArg } from './service.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The arguments of the `exercise` command. */
 export interface ExerciseArgs {
   readonly lab: string
-  readonly revision?: RevisionArg
   /** Null selects all exercises of the lab. */
   readonly exercise: string | null
   /** The folder that contains the submission to grade. */
@@ -83,6 +81,5 @@ export function parseExerciseArgs(
     ...(hints !== undefined && { hintCount: Number(hints) }),
     ...(failOnViolation && { failOnViolation }),
     ...(requireRaceTests && { requireRaceTests }),
-    ...parseRevisionArg(flagValues),
   }
 }

@@ -3,7 +3,6 @@ import { traceExportFormats } from '../../../app/analysis/formats/trace-export.t
 import type { CliFlagTable } from './flag-definition.ts'
 import { serverFlags } from './host.ts'
 import type { CliRequest } from './parsed-command-types.ts'
-import { revisionFlag } from './revision.ts'
 import { serviceFlag } from './service.ts'
 import { sweepFlags } from './sweep.ts'
 import { verifyFlags } from './verify.ts'
@@ -25,7 +24,6 @@ export const runFlags: CliFlagTable = {
   send: { value: 'FILE', help: 'Send the requests, messages, and SQL in this JSON file.' },
   'no-traffic': { help: "Omit the scenario's own requests." },
   code: { value: 'DIR', help: "Use your service files instead of the lab's." },
-  revision: revisionFlag,
   host: {
     value: 'NAME',
     help: 'Run in the simulation (default), or in real time on threads or servers\n(run and trace only).',
@@ -79,10 +77,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   },
   serve: {
     ...Object.fromEntries(
-      ['variant', 'scenario', 'seed', 'set', 'code', 'revision'].map((name) => [
-        name,
-        runFlags[name]!,
-      ]),
+      ['variant', 'scenario', 'seed', 'set', 'code'].map((name) => [name, runFlags[name]!]),
     ),
     port: { value: 'N', help: 'Listen on consecutive ports from N, or on any with 0.' },
     save: { value: 'FILE', help: 'Save the run as a replay file (.orrery) when it stops.' },
@@ -126,7 +121,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     hint: { help: 'Show the hint.' },
     hints: { value: 'N', help: "Show the first N of an incident's three hints." },
     solution: { help: "Show the solution and the answer to the exercise's question." },
-    revision: { ...revisionFlag },
     'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
@@ -141,7 +135,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     board: { help: 'Write a board.json instead of code (start and reference only).' },
     trial: { value: 'ID', help: 'Run only this trial (run only).' },
     seed: { value: 'N', help: 'Use this random seed (run only).' },
-    revision: { ...revisionFlag, help: 'Use this revision (run and submit only).' },
     'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
@@ -157,7 +150,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     challenge: { value: 'ID', help: 'With --stage, name a design assignment.' },
     stage: { value: 'N', help: 'Judge every design at this stage.' },
     'no-sandbox': { help: 'Do not run the answers under bubblewrap.' },
-    revision: { ...revisionFlag },
     output: { value: 'DIR', short: 'o', help: 'Write the reports here (default: DIR-grades).' },
     json: jsonFlag,
   },
@@ -181,7 +173,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     scenario: { value: 'NAME', help: "Use this scenario's parameters and requests." },
     set: { ...runFlags.set! },
     code: { ...runFlags.code! },
-    revision: { ...revisionFlag },
     json: jsonFlag,
   },
   new: {

@@ -1,4 +1,3 @@
-import { parseRevisionArg, type RevisionArg } from './revision.ts'
 import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 export interface GradeArgs {
@@ -7,7 +6,6 @@ export interface GradeArgs {
   readonly exercise: string | undefined
   readonly design?: { readonly challenge: string; readonly stage: number }
   readonly usesSandbox: boolean
-  readonly revision?: RevisionArg
   readonly output: string | undefined
   readonly json: boolean
 }
@@ -37,6 +35,5 @@ export function parseGradeArgs(
     }),
     usesSandbox: !flags.has('no-sandbox'),
     json: flags.has('json'),
-    ...parseRevisionArg(flags),
   }
 }

@@ -142,7 +142,7 @@ describe('usage errors', () => {
   const commands =
     'the valid values are list, run, sweep, step, serve, trace, compare, replay, sql, exercise, starter, challenge, board, grade, note, verify, merge, postgres, export, new, types and patch.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --revision, --host, --postgres, --amqp, --time-scale, --exercise, --service, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],
@@ -243,4 +243,13 @@ describe('usage errors', () => {
   ])('%s', (line, message) => {
     expect(getUsageError(line)).toBe(message)
   })
+})
+
+test.each([
+  'run retry --revision 3',
+  'exercise retry --revision=current',
+  'grade class --revision 3',
+  'challenge submit bank design --revision current',
+])('explains that --revision no longer exists: %s', (command) => {
+  expect(() => parseCliArguments(command.split(' '))).toThrow(/one version.*Remove the option/)
 })

@@ -10,7 +10,6 @@ import { parseGradeArgs } from './grade.ts'
 import { parseHostArgs } from './host.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
 import { parsePatchArgs } from './patch.ts'
-import { parseRevisionArg } from './revision.ts'
 import { readInputFile } from './send.ts'
 import { parseServiceArg } from './service.ts'
 import { splitCliArguments } from './split-arguments.ts'
@@ -221,7 +220,6 @@ function parseRunArgs(
     ],
     withoutScenarioFaults: flagValues.has('no-scenario-faults'),
     code: flagValues.get('code')?.[0] ?? null,
-    ...parseRevisionArg(flagValues),
     ...parseHostArgs(command, flagValues),
   }
 }

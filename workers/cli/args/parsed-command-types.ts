@@ -6,7 +6,6 @@ import type { ChallengeArgs } from './challenge.ts'
 import type { ExerciseArgs } from './exercise.ts'
 import type { GradeArgs } from './grade.ts'
 import type { PatchArgs, RebaseArgs } from './patch.ts'
-import type { RevisionArg } from './revision.ts'
 import type { ServiceArg } from './service.ts'
 import type { MergeArgs } from './shard.ts'
 import type { StarterArgs } from './starter.ts'
@@ -18,7 +17,6 @@ import type { VerifyArgs } from './verify.ts'
 export interface RunArgs {
   /** A lab ID or the path of a folder. */
   readonly lab: string
-  readonly revision?: RevisionArg
   readonly variant: string
   readonly scenario: string | null
   readonly seed: number | null

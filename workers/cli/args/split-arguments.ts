@@ -23,6 +23,12 @@ export function splitCliArguments(command: CliCommandName, args: readonly string
     }
     // Comparing with the written name rejects `-output`, which parseArgs reads as `-o utput`.
     const [written = '', ...afterEquals] = args[token.index]!.split('=')
+    if (written === '--revision') {
+      throw new UsageError(
+        '--revision no longer exists, because each lab and challenge has one version. ' +
+          'Remove the option, or use Orrery 0.9.0 to run an earlier revision.',
+      )
+    }
     if (token.kind !== 'option' || token.rawName !== written || !Object.hasOwn(table, token.name)) {
       const names = Object.keys(table).map((name) => `--${name}`)
       throw new UsageError(

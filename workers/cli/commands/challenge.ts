@@ -96,7 +96,7 @@ function writeDesign(challenge: Challenge, { action, folder, stage, json }: Chal
     : getStartingDesign(challenge)
   const files: DesignFiles = {
     'BRIEF.md': formatBrief(challenge),
-    ...recordRevision(design, challenge),
+    ...recordRevision(design),
     ...getBuildingBlocks(challenge),
     'tsconfig.json': tsconfigText,
     ...declarationFiles,

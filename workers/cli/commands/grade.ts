@@ -32,10 +32,10 @@ export async function executeGradeCommand(
   args: GradeArgs,
 ): Promise<number> {
   const { terminal } = context
-  const { folder, lab, exercise, revision, json } = args
+  const { folder, lab, exercise, json } = args
   const output = chooseOutputFolder(args)
   if (args.design) requireStage(context, args.design)
-  const assigned = lab && exercise ? await loadExercise(context, { lab, exercise, revision }) : null
+  const assigned = lab && exercise ? await loadExercise(context, { lab, exercise }) : null
   const sources = assigned ? loadStartingCode(assigned.lab, assigned.exercise).files : {}
   const students = await listStudents(folder, output, Object.keys(sources))
   if (students.length === 0)
@@ -124,8 +124,8 @@ function formatRow(terminal: Terminal, student: string, grade: Grade): string {
 }
 
 function formatReport(student: string, grades: readonly Grade[]): string {
-  const sections = grades.flatMap(({ assignment, revision, status, reason, details }) => [
-    ...(assignment ? [`Assignment: ${assignment}${revision ? `, revision ${revision}` : ''}`] : []),
+  const sections = grades.flatMap(({ assignment, status, reason, details }) => [
+    ...(assignment ? [`Assignment: ${assignment}`] : []),
     `Result: ${statusLabels[status]}`,
     ...(reason ? [`Reason: ${reason}`] : []),
     '',
@@ -135,12 +135,12 @@ function formatReport(student: string, grades: readonly Grade[]): string {
 }
 
 function formatCsv(results: readonly StudentResult[]): string {
-  const records = results.map(({ student, studentId, status, assignment, revision, reason }) => {
+  const records = results.map(({ student, studentId, status, assignment, appVersion, reason }) => {
     // A spreadsheet would turn a name such as 00123 or 3-12 into a number or a date.
     const name = /^\d[\d.,:e-]*$/i.test(student) ? `'${student}` : student
-    return [name, status, assignment, revision, reason, studentId]
+    return [name, status, assignment, appVersion, reason, studentId]
   })
-  const header = ['student', 'status', 'assignment', 'revision', 'reason', 'student_id']
+  const header = ['student', 'status', 'assignment', 'app_version', 'reason', 'student_id']
   // Without a byte order mark, Excel misreads names that are not ASCII.
   return ['\uFEFF', ...writeCsvChunks(header, records)].join('')
 }

@@ -60,7 +60,7 @@ export async function executeRunCommand(
   const { csv, save, exercise } = request
   if (csv !== undefined) ensureWritableFolder(csv)
   if (save !== undefined) assertWritableFile(save, '--save')
-  const prepared = await resolveCliRun(context, request.run, { exercise })
+  const prepared = await resolveCliRun(context, request.run, exercise)
   // Only the table history contains values in the Postgres text format, which the CSV files use.
   const planned = {
     ...prepared.spec,

@@ -31,15 +31,10 @@ const shortTypes = new Map([
 ])
 const timePattern = /^\d+(\.\d+)?ms$/
 
-/**
- * Returns the exit code, which is also 1 if Postgres rejects the query. `names` selects the lab's
- * revision. An identifier can be an alias or a table of the trace, so it counts only after
- * PostgreSQL has reported it as missing.
- */
+/** Returns the exit code, which is also 1 if Postgres rejects the query. */
 export async function executeSqlCommand(
   context: CliCommandContext,
   request: SqlRequest,
-  names: string = listTraceLiterals(request.sql),
 ): Promise<number> {
   const { terminal } = context
   const { service, at } = request
@@ -48,10 +43,7 @@ export async function executeSqlCommand(
       `--at must be an event number (1204) or a virtual time (300ms), but it is "${at}".`,
     )
   }
-  const { spec, title, description } = await resolveCliRun(context, request.run, {
-    services: [service],
-    query: names,
-  })
+  const { spec, title, description } = await resolveCliRun(context, request.run)
   const { services } = description
   if (service !== null && !services.includes(getServiceOfInstance(service))) {
     throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, services)}`)
@@ -66,14 +58,6 @@ export async function executeSqlCommand(
   const answer = await context.supervisor.query(done.run, spec, question)
   if (answer.problem !== null) {
     const { message, line, column } = answer.problem
-    // The schema or alias before the name is omitted, because a queue can have the same name.
-    const missing = /\b(?:relation|column) (?:\S+\.)?(\S+) does not exist/.exec(message)?.[1]
-    if (missing !== undefined && !names.includes(missing)) {
-      const query = `${names} ${missing}`
-      const other = await resolveCliRun(context, request.run, { services: [service], query })
-      if (other.spec.lab.revision !== spec.lab.revision)
-        return executeSqlCommand(context, request, query)
-    }
     const position = line === undefined ? '' : ` (line ${line}, column ${column} of the query)`
     terminal.printError(terminal.style('red', `${message}${position}`))
     return 1
@@ -82,12 +66,6 @@ export async function executeSqlCommand(
   await print(terminal, request.output, answer)
   for (const note of answer.notes) terminal.printError(note)
   return error === null ? 0 : 1
-}
-
-/** In a query of the trace, a string can name a method, a topic, or a metric. */
-function listTraceLiterals(sql: string): string {
-  const readsTrace = /\b(?:events|messages|calls|spans|metrics)\b/i.test(sql)
-  return (readsTrace && sql.match(/'[^']*'/g)?.join(' ')) || ''
 }
 
 /** Returns the event that `--at` refers to. */

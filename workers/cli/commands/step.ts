@@ -27,7 +27,7 @@ export async function executeStepCommand(
 ): Promise<number> {
   const { terminal } = context
   const { target, exercise } = request
-  const resolved = await resolveCliRun(context, request.run, { exercise })
+  const resolved = await resolveCliRun(context, request.run, exercise)
   const spec = {
     ...resolved.spec,
     ...(exercise && { exercise: requireExercise(resolved.description, exercise).id }),

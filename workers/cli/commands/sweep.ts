@@ -42,9 +42,9 @@ export async function executeSweepCommand(
   request: Extract<CliRequest, { command: 'sweep' }>,
 ): Promise<number> {
   const { terminal } = context
-  const { file, services = [] } = request.sweep
+  const { file } = request.sweep
   if (file !== undefined) assertWritableFile(file)
-  const prepared = await resolveCliRun(context, request.run, { services })
+  const prepared = await resolveCliRun(context, request.run)
   const spec = createSweepSpec(prepared, request)
   const { title } = prepared
   const { code } = request.run

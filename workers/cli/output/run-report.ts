@@ -269,9 +269,9 @@ export function formatRunFooter(
   ]
 }
 
-/** Returns the arguments that select a lab and its revision in a shell command. */
-export const formatLabArgument = ({ id, folder, revision }: LabFiles): string =>
-  quoteShellArg(folder?.path ?? id) + (revision === undefined ? '' : ` --revision ${revision}`)
+/** Returns the argument that selects a lab in a shell command. */
+export const formatLabArgument = ({ id, folder }: LabFiles): string =>
+  quoteShellArg(folder?.path ?? id)
 
 /** Returns the shell command that repeats a saved run of a lab. */
 export function formatReplayCommand(file: string, lab: LabFiles): string {

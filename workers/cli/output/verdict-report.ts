@@ -29,15 +29,7 @@ const maxListedMachines = 3
 export function formatDesignVerdict(
   terminal: Terminal,
   { id, spec }: Challenge,
-  {
-    requirements,
-    usage,
-    bottleneck,
-    overload,
-    cause,
-    platformVersion,
-    warnings = [],
-  }: DesignVerdict,
+  { requirements, usage, bottleneck, overload, cause, warnings = [] }: DesignVerdict,
   folder: string,
   failure?: DesignFailure,
 ): string[] {
@@ -81,7 +73,7 @@ export function formatDesignVerdict(
     ...(moment === undefined
       ? []
       : [
-          `See event ${groupDigits(moment.event)} in: ${command} --trial ${moment.scenario} --seed ${moment.seed} --revision ${platformVersion}`,
+          `See event ${groupDigits(moment.event)} in: ${command} --trial ${moment.scenario} --seed ${moment.seed}`,
         ]),
   ]
 }

@@ -1,0 +1,13 @@
+import { hashText } from '../../analysis/formats/text-hash.ts'
+import { hashGradedCode } from '../../content/rebase/hash-graded-code.ts'
+import type { Challenge } from './challenge-library.ts'
+import { challengePlatform } from './platform.ts'
+
+/** Hashes what decides the verdict on a design: the challenge, the judge, and the platform. */
+export function hashChallenge({ id, library }: Challenge): string {
+  const folders = [id, 'blocks', 'judge']
+  const files = Object.entries(library).filter(
+    ([name]) => folders.includes(name.split('/')[0]!) && !name.startsWith(`${id}/designs/`),
+  )
+  return hashText(JSON.stringify([challengePlatform, hashGradedCode(Object.fromEntries(files))]))
+}
