@@ -7,13 +7,12 @@ const settleMs = 100
 
 /**
  * Returns what it takes for a change to reach the running main process. It reads a lab's folder on
- * every request, but it reads its own code, the challenges, and the archives only once.
+ * every request, but it reads its own code, the challenges, and the released IDs only once.
  */
 export function classifyChange(file: string): 'lesson' | 'reload' | 'restart' | null {
   const isSource = /\.(ts|proto|mjs|md|patch|json|br)$/.test(file) && !/\.test\.ts$|\/\./.test(file)
   if (!isSource) return null
-  if (/^(app|main|workers|resources\/(challenges|archives|released-ids))\//.test(file))
-    return 'restart'
+  if (/^(app|main|workers|resources\/(challenges|released-ids))\//.test(file)) return 'restart'
   if (/^patterns\/[^/]+\/note\.md$/.test(file)) return 'lesson'
   // The page caches runs by their settings, so only a reload discards the runs of the old code.
   return /^(patterns|resources)\//.test(file) ? 'reload' : null

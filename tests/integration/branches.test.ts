@@ -14,16 +14,17 @@ import type { TraceRecordingSetup } from '../../app/simulation/session/run-input
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
+import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
-/** These runs cover a database, a broker, message loss, and random latencies. */
+/** These runs cover a database, a broker, timeouts, and random latencies. */
 const cases = [
   ['transactional-outbox', 'pattern', 'crash-between'],
-  ['delivery-semantics', 'pattern', 'lost-answers'],
+  ['outbox-lab', 'pattern', 'crash-between'],
   ['saga-orchestrated', 'pattern', 'answer-lost'],
-  ['circuit-breaker', 'pattern', 'outage'],
+  ['retry', 'pattern', 'blip'],
 ] as const
 
 let host: SimulationRunner
@@ -74,7 +75,11 @@ function sampleRows(trace: TraceReader, fits: (row: number) => boolean, wanted: 
 test.for(cases)(
   'keeps the events before an injected fault in %s %s %s',
   async ([id, variant, scenario]) => {
-    const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
+    // The fixture sends its messages through the SDK, whereas the shipped outbox uses a socket.
+    const lab =
+      id === 'outbox-lab'
+        ? readOutboxLab()
+        : readLabFiles(path.join(repositoryRoot, 'patterns'), id)
     const spec: RunSpec = { lab, variant, scenario, seed: 7, knobs: {} }
     const { trace, messages } = await execute(spec)
     const branch = async (fault: Fault) => (await execute({ ...spec, faults: [fault] })).trace

@@ -200,7 +200,7 @@ test('separates wrong answers from those that cannot be graded', { timeout }, as
     two: expect.stringMatching(/^ungraded .*different versions/),
     'wrong-file': expect.stringMatching(/^ungraded .*answer\.docx.*shop\.ts/),
   })
-  expect(read('mixed-grades/grades.csv').match(/^'(007|=1\+1),failed/gm)).toHaveLength(2)
+  expect(read('mixed-grades/grades.csv').match(/^"?'(007|=1\+1)"?,failed/gm)).toHaveLength(2)
 })
 
 test('grades hand-in files without options', { timeout }, async () => {

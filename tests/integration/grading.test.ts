@@ -143,7 +143,10 @@ test('lets a SQL check read the metric totals of its run', async () => {
   always('totals', sql\`
     select 1 as event, name || ' ' || count as because from metrics where name = 'order.placeOrder'\`),`,
   )
-  const own = { ...lab, files: { ...lab.files, 'checks.ts': checks } }
+  const own = {
+    ...lab,
+    files: { ...lab.files, 'checks.ts': `import { always, sql } from 'orrery'\n${checks}` },
+  }
   const spec = { lab: own, variant: 'naive', scenario: 'bad-order', seed: 1, knobs: {} }
   const { result } = await supervisor.run(spec).done
   const stored = result.metrics['order.placeOrder']!.count

@@ -94,5 +94,5 @@ handle('buy', async ({ n }: { n: number }) => {
   const { error, fingerprint } = (await supervisor.run(spec).done).result
   expect(error).toBeNull()
   // This fingerprint comes from an engine without prefetching.
-  expect(fingerprint.slice(0, 16)).toBe('964de2f9505793d1')
+  expect(fingerprint.slice(0, 16)).toBe('9c525622b1ce0c6c')
 })

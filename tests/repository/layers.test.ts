@@ -98,6 +98,7 @@ const layers: readonly Layer[] = [
       'workers/count-judging-processes.ts',
       'workers/fork-lab-process.ts',
       'workers/content-paths.ts',
+      'workers/lab-revision.ts',
       'workers/live/',
       'workers/orrery-command.ts',
       'workers/project-folder.ts',

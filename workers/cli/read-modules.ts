@@ -79,7 +79,7 @@ function describeUnusedModules(files: readonly string[]): string {
 }
 
 /** Lists the source files in subfolders. The depth limit also ends a cycle of symbolic links. */
-export function listNestedSources(root: string, subfolders: readonly string[]): string[] {
+function listNestedSources(root: string, subfolders: readonly string[]): string[] {
   return listNames(path.join(root, ...subfolders)).flatMap((name) => {
     const parts = [...subfolders, name]
     if (!canContainModules(name)) return []

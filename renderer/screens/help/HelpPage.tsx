@@ -6,15 +6,13 @@ import { formatHelpUrlHash, type HelpAddress, licensesPage } from './help-url.ts
 import { Licenses } from './Licenses.tsx'
 import { splitPageAtImages } from './manual-images.ts'
 import { isAnchorOfHeading, type ManualPage, manualPages } from './manual-pages.ts'
-import { findCurrentAddress } from './moved-pages.ts'
 import './help.css'
 
 /** The scroll position of each history entry, so that Back returns to the link that was clicked. */
 const scrollPositions = new WeakMap<object, number>()
 
 /** Shows a page of the manual or the licenses, next to the table of contents. */
-export function HelpPage({ address: requested }: { address: HelpAddress }) {
-  const address = useMemo(() => findCurrentAddress(requested), [requested])
+export function HelpPage({ address }: { address: HelpAddress }) {
   const page = manualPages.find(({ id }) => id === address.page)
   const article = useRef<HTMLElement>(null)
   useEffect(() => {

@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../../app/content/lesson/parse-markdown-blocks.ts'
-import releasedAnchors from './anchors-of-0.8.0.json' with { type: 'json' }
-import { formatHelpUrlHash, licensesPage, parseHelpUrlHash } from './help-url.ts'
+import { licensesPage, parseHelpUrlHash } from './help-url.ts'
 import { splitPageAtImages } from './manual-images.ts'
 import { isAnchorOfHeading, manualPages } from './manual-pages.ts'
-import { findCurrentAddress } from './moved-pages.ts'
 
 const listLinks = (markdown: string): string[] =>
   [...JSON.stringify(parseMarkdownBlocks(markdown)).matchAll(/"href":"(#[^"]*)"/g)].map(
@@ -23,31 +21,6 @@ test('every link within the manual leads to a page and one of its headings', () 
   const links = manualPages.flatMap(({ markdown }) => listLinks(markdown))
   expect(links).toContain('#/help/docs/reference/files')
   expect(links.filter((link) => !exists(link))).toEqual([])
-})
-
-const redirect = (hash: string): string =>
-  formatHelpUrlHash(findCurrentAddress(parseHelpUrlHash(hash)!))
-
-test('every help URL of 0.8.0 leads to a page and one of its headings', () => {
-  const links = Object.entries(releasedAnchors).flatMap(([page, anchors]) =>
-    ['', ...anchors.split(' ')].map((section) => formatHelpUrlHash({ page, section })),
-  )
-  expect(links).toContain('#/help/docs/files?section=designs')
-  expect(links.filter((link) => !exists(redirect(link)))).toEqual([])
-})
-
-test.each([
-  ['docs/files?section=designs', 'docs/reference/files?section=designs'],
-  ['docs/own-designs', 'docs/reference/testing-your-own-code'],
-  ['docs/courses', 'docs/learn/studying?section=courses'],
-  ['docs/challenges', 'docs/learn/designing?section=challenges'],
-  ['docs/challenges?section=command-line', 'docs/reference/challenges?section=command-line'],
-  ['docs/studying?section=keyboard', 'docs/reference/window?section=keyboard'],
-  ['patterns/simulation', 'docs/reference/simulation'],
-  ['docs/learn/studying?section=read', 'docs/learn/studying?section=read'],
-  ['docs/missing', 'docs/missing'],
-])('the help URL %s opens %s', (requested, current) => {
-  expect(redirect(`#/help/${requested}`)).toBe(`#/help/${current}`)
 })
 
 test('finds the images of a page outside its code examples', () => {
