@@ -33,9 +33,19 @@ const unsupportedKeywords: ReadonlyMap<string | undefined, string> = new Map([
 ])
 
 /** The options of a file configure the generators of other languages, so they are ignored. */
-const textOptions =
-  /^(go_package|java_(package|outer_classname)|csharp_namespace|objc_class_prefix|php_(namespace|metadata_namespace|class_prefix)|ruby_package|swift_prefix)$/
-const booleanOptions = /^(java_multiple_files|cc_enable_arenas)$/
+const textOptions: ReadonlySet<string> = new Set([
+  'csharp_namespace',
+  'go_package',
+  'java_outer_classname',
+  'java_package',
+  'objc_class_prefix',
+  'php_class_prefix',
+  'php_metadata_namespace',
+  'php_namespace',
+  'ruby_package',
+  'swift_prefix',
+])
+const booleanOptions: ReadonlySet<string> = new Set(['cc_enable_arenas', 'java_multiple_files'])
 
 /** Returns the file, or its first mistake. */
 export function parseProto(source: string): ProtoFile | ProtoError {
@@ -95,15 +105,15 @@ function parsePackage(tokens: ProtoTokens, earlierName: string | undefined): str
 
 function skipFileOption(tokens: ProtoTokens, earlierNames: Set<string>): void {
   const { line, next: name = '' } = tokens
-  if (name !== 'optimize_for' && !textOptions.test(name) && !booleanOptions.test(name))
+  if (name !== 'optimize_for' && !textOptions.has(name) && !booleanOptions.has(name))
     throw new ProtoError(line, unsupportedKeywords.get('option')!)
   if (earlierNames.has(name))
     throw new ProtoError(line, `the option \`${name}\` is set twice. Remove one of the two`)
   earlierNames.add(name)
   tokens.expect(name)
   tokens.expect('=')
-  if (textOptions.test(name)) tokens.readString('a text in quotation marks')
-  else if (booleanOptions.test(name)) tokens.read(/^(true|false)$/, '`true` or `false`')
+  if (textOptions.has(name)) tokens.readString('a text in quotation marks')
+  else if (booleanOptions.has(name)) tokens.read(/^(true|false)$/, '`true` or `false`')
   else tokens.read(/^(SPEED|CODE_SIZE|LITE_RUNTIME)$/, '`SPEED`, `CODE_SIZE`, or `LITE_RUNTIME`')
   tokens.expect(';')
 }
