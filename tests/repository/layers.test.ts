@@ -198,6 +198,7 @@ const layers: readonly Layer[] = [
       'react-dom',
       '@base-ui/react',
       '@dagrejs/dagre',
+      'diff',
       '@fontsource-variable/inter',
       '@fontsource-variable/jetbrains-mono',
       'monaco-editor',

@@ -10,3 +10,9 @@ test.each([
   const toLines = (words: string) => words.replaceAll(' ', '\n')
   expect(listChangedLines(toLines(original), toLines(text))).toEqual(lines)
 })
+
+test('finds the new lines of a text that has changed too much to be aligned', () => {
+  const added = Array.from({ length: 600 }, (_, index) => `line ${index}`)
+  const text = ['first', ...added, 'last'].join('\r\n')
+  expect(listChangedLines('first\nlast', text)).toEqual(added.map((_, index) => index + 2))
+})
