@@ -3,7 +3,7 @@
  * value is a string, a bracketed list, or `- item` lines below its key. An item is a string or `{
  * name: value, … }`, and its text can continue on indented lines.
  *
- * This is the subset of YAML that lessons need. Other syntax is rejected.
+ * The format resembles YAML, but a YAML parser would reject the colons in unquoted SQL and prose.
  */
 
 import { normalizeText } from './normalize-text.ts'
