@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { readUserText } from '../../app/analysis/formats/decode-text.ts'
 import { userInputSchema } from '../../app/model/protocol/input-schemas.ts'
 import { getResourcePath } from '../content-paths.ts'
 
@@ -45,7 +46,7 @@ export function readLiveSettings(labsFolder: string, labFolder: string | undefin
   let settings: z.infer<typeof settingsSchema>
   try {
     settings = settingsSchema.parse(
-      file && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {},
+      file && existsSync(file) ? JSON.parse(readUserText('It', readFileSync(file))) : {},
     )
   } catch (error) {
     const reason = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message
