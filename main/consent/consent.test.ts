@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks consent through the contract, by watching everything that is sent to a lab process. */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks through the contract that no reset and no restore loses code. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'

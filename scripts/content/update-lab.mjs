@@ -7,8 +7,8 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { importSource, root } from '../import-source.mjs'
-import { orderChangedLabs } from '../test/selection/order-units.mjs'
-import { readChanges } from '../test/selection/recent-changes.mjs'
+import { readChanges } from '../test/recent-changes.mjs'
+import { listChangedLabs } from '../test/select-units.mjs'
 import {
   exitWithUsageError,
   getLabPath,
@@ -66,7 +66,7 @@ function runGit(...args) {
 function selectLabs() {
   const history = readChanges(root, base)
   if ('error' in history) return exitWithUsageError(history.error)
-  const labs = positionals.length > 0 ? positionals : orderChangedLabs(history.changes, listLabs())
+  const labs = positionals.length > 0 ? positionals : listChangedLabs(history.changes, listLabs())
   if (labs.length === 0) exitWithUsageError(`No lab has changed, so name one.\nUsage: ${usage}`)
   return labs
 }

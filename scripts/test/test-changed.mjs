@@ -1,5 +1,5 @@
-/** `npm run test:changed` runs the tests that recent changes can affect, nearest first. */
-import { selectionOptions, selectionUsage, selectSteps } from './selection/selected-steps.mjs'
+/** `npm run test:changed` runs the changed labs and the tests that are near recent changes. */
+import { selectionOptions, selectionUsage, selectSteps } from './selected-steps.mjs'
 import { exitWithUsageError, parseCommandLine, runSteps } from './test-steps.mjs'
 
 const usage = `npm run test:changed -- ${selectionUsage} [--bail]`

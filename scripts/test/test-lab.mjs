@@ -3,8 +3,8 @@
  * records. Without an ID, it selects the labs that differ.
  */
 
-import { orderChangedLabs } from './selection/order-units.mjs'
-import { findBranchPoint, readChanges } from './selection/recent-changes.mjs'
+import { findBranchPoint, readChanges } from './recent-changes.mjs'
+import { listChangedLabs } from './select-units.mjs'
 import { labFile } from './test-plan.mjs'
 import {
   createVitestStep,
@@ -34,7 +34,7 @@ function selectLabs() {
   if (positionals.length > 0) return positionals
   if (values.renew || values.fingerprints) return listLabs()
   const history = readChanges(root, base ?? 'HEAD')
-  const changed = 'error' in history ? [] : orderChangedLabs(history.changes, listLabs())
+  const changed = 'error' in history ? [] : listChangedLabs(history.changes, listLabs())
   if (changed.length > 0) return changed
   return exitWithUsageError(`No lab has changed, so name one.\nUsage: ${usage}`)
 }

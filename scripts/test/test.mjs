@@ -1,11 +1,11 @@
 /**
- * `npm test` runs the static checks, the unit tests, one run of every lab, the integration tests
- * that `test-plan.mjs` names, and the window test that is tagged `@smoke`. `--ci` adds Knip, the
+ * `npm test` runs the static checks, the unit tests, one run of every lab, the quick tests of the
+ * labs and the repository, and the window test that is tagged `@smoke`. `--ci` adds Knip, the
  * cheap files, and a selection of the others. Only with `--bail` does a failure stop later steps.
  */
 
-import { selectionOptions, selectionUsage, selectSteps } from './selection/selected-steps.mjs'
-import { cheapFiles, getSampleSeed } from './test-plan.mjs'
+import { selectionOptions, selectionUsage, selectSteps } from './selected-steps.mjs'
+import { getSampleSeed, listCheapFiles } from './test-plan.mjs'
 import {
   createBrowserStep,
   createBuildStep,
@@ -40,14 +40,14 @@ function* generateSteps(selectedSteps) {
   yield createBrowserStep(['--grep=@smoke'])
   if (!values.ci) return
   yield unusedCodeStep
-  yield createVitestStep('cheap files', cheapFiles, { ORRERY_SUITE: 'full' })
+  yield createVitestStep('cheap files', listCheapFiles(), { ORRERY_SUITE: 'full' })
   yield* selectedSteps
 }
 
 process.stdout.write(`ORRERY_SAMPLE_SEED=${getSampleSeed()}\n`)
 if (values.plan)
   process.stdout.write(
-    `npm test, Knip, and these files always run:\n  ${cheapFiles.join('\n  ')}\n\n`,
+    `npm test, Knip, and these files always run:\n  ${listCheapFiles().join('\n  ')}\n\n`,
   )
 const selectedSteps = values.ci ? selectSteps('ci', values) : []
 if (selectedSteps !== null) await runSteps(generateSteps(selectedSteps), values.bail)

@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest'
 import {
-  cheapFiles,
   describeDuration,
   divideUnits,
-  isRequired,
   listAllUnits,
+  listCheapFiles,
   listQuickFiles,
   listSelectableUnits,
-  slowUnitTestFiles,
 } from '../../scripts/test/test-plan.mjs'
 import { readRepositoryFile, repositorySourceFiles } from '../support/source-files.ts'
 
@@ -24,22 +22,18 @@ test('test:full runs every test file', () => {
 
 test('.ci/run can select every test that it does not always run', () => {
   const complete = quick.filter((file) => !/tags: .*slow/.test(readRepositoryFile(file)))
-  const covered = new Set([...complete, ...cheapFiles, ...selectable.flatMap(({ files }) => files)])
+  const covered = new Set([
+    ...complete,
+    ...listCheapFiles(),
+    ...selectable.flatMap(({ files }) => files),
+  ])
   const missing = testFiles.filter((file) => !covered.has(file))
   expect(missing.filter((name) => !import.meta.url.endsWith(name))).toEqual([])
 })
 
-test('the tests of released data and of consent are required', () => {
-  const releases = testFiles.filter((file) => file.startsWith('tests/compatibility/release-'))
-  expect(releases.length).toBeGreaterThan(3)
-  expect(selectable.filter(isRequired).map(({ name }) => name)).toEqual(
-    expect.arrayContaining([...releases, 'tests/e2e/consent.spec.ts']),
-  )
-})
-
-test('the plan names only tests that exist', () => {
-  const named = [...quick, ...cheapFiles, ...slowUnitTestFiles]
-  expect(named.filter((name) => !testFiles.includes(name))).toEqual([])
+test('npm test checks the repository, and leaves long tests to the selection', () => {
+  expect(quick).toContain('tests/repository/layers.test.ts')
+  expect([...quick, ...listCheapFiles()]).not.toContain('tests/repository/package.test.ts')
 })
 
 test('shards contain every unit once', () => {

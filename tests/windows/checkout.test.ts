@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { slowUnitTestFiles } from '../../scripts/test/test-plan.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 import { canRunWine, Wine } from './wine.ts'
 
@@ -46,6 +45,5 @@ describe.runIf(canRunWine)('a checkout under Wine', { timeout }, () => {
       // Wine 8 cannot create symbolic links, and it lets two servers listen on one pipe.
       '--exclude=main/instance-lock.test.ts',
       '--testNamePattern=^(?!.*follows symlinks)',
-      ...slowUnitTestFiles.map((file) => `--exclude=${file}`),
     ))
 })

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A service can create every supported extension, and extensions survive a restore. */
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'

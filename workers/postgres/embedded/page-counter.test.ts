@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the cost of statements by the number of pages that they access. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * A restored database must be indistinguishable from a new one. Snapshots depend on PGlite's
  * internals, so these tests compare everything that SQL can observe, as well as memory and files.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Sessions share one connection, but each has its own settings, temporary tables, and locks until
  * it ends.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Two services share one database. Each has its own schema and role, and never runs a statement as
  * the other.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Every snapshot of an instance can be restored byte for byte, in any order. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks the layouts of recorded lab systems and some larger systems for visual defects. */
 import { expect, test } from 'vitest'
 import { computeMapLayout } from './layout.ts'

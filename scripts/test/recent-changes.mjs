@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 
 /**
- * A change is one commit, or all uncommitted edits. Its weight is its relative share of the time.
- * @typedef {{ name: string, files: string[], weight: number }} Change
+ * A change is one commit, or all uncommitted edits.
+ * @typedef {{ name: string, files: string[] }} Change
  */
 
 const recentCommitCount = 200
@@ -38,7 +38,7 @@ export function countCommits(folder) {
 
 /**
  * Returns the changes, newest first. A clone does not show which commits have been tested, so
- * without a base, the N-th newest change has the weight 1/N. With a base, all weights are equal.
+ * without a base, all recent commits count.
  * @param {string} folder
  * @param {string} [base]
  * @returns {{ changes: Change[], summary: string } | { error: string }}
@@ -73,9 +73,9 @@ export function readChanges(folder, base) {
     ...split(git('diff', ...names, 'HEAD', '--')),
     ...split(git('ls-files', '--others', '--exclude-standard', '-z')),
   ]
-  const changes = [{ name: 'uncommitted', files: uncommitted }, ...commits]
-    .filter(({ files }) => files.length > 0)
-    .map((change, index) => ({ ...change, weight: ancestor ? 1 : 1 / (index + 1) }))
+  const changes = [{ name: 'uncommitted', files: uncommitted }, ...commits].filter(
+    ({ files }) => files.length > 0,
+  )
   const subject = ancestor ? `Commits since ${base}` : 'Recent commits'
   const isShallow = !ancestor && git('rev-parse', '--is-shallow-repository')?.trim() === 'true'
   const warning = isShallow ? ' This clone is shallow, so earlier changes are unknown.' : ''
