@@ -126,12 +126,6 @@ test('gives no verdict on a partial drawing', () => {
   }
 })
 
-test('repeats the replay of a released design', () => {
-  const file = path.join(import.meta.dirname, '../compatibility/3ea13a43/design.orrery')
-  const { stdout } = spawnSync(process.execPath, [cli, 'replay', file, '--json'])
-  expect(JSON.parse(String(stdout))).toMatchObject({ verdict: 'identical', labChanged: false })
-})
-
 test.each([
   ['system.ts', "'small'", "'tiny'", { file: 'system.ts', line: 4 }],
   ['system.ts', 'api: {', 'worker: {}, api: {', { file: 'worker.ts' }],

@@ -57,7 +57,10 @@ test('blames a missing index for the posts that it delays', async () => {
 })
 
 test('finds a scan on a read replica', async () => {
-  const { labs } = await explain('url-shortener', 3, 'peak', { 'tables.links.unique': [['key']] })
+  const { labs } = await explain('url-shortener', 3, 'peak', {
+    'tables.links.unique': [['key']],
+    'system.databases.main.readReplicas': ['a'],
+  })
   expect(labs).toEqual(['indexing'])
 })
 
@@ -92,11 +95,13 @@ test('names the lost database on which a migration fails', async () => {
 })
 
 test('a busy database does not hide the error of a handler', async () => {
+  // Half of the attempts query the database, which makes it busy but does not saturate it.
+  const handler = `handle('orders', async ({ customer }) => {
+    if (Math.random() < 0.5) await listOrders({ customer })
+    return customer.missing.length
+  })`
   const { usage, bottleneck, failure } = await explain('online-shop', 3, 'peak', {}, (code) =>
-    code.replace(
-      /handle\('orders', .*?=> (.*)\)/,
-      "handle('orders', async ({ customer }) => (await $1).missing.length)",
-    ),
+    code.replace(/handle\('orders', .*/, handler),
   )
   expect(usage[0]!.machines[0]!.utilization).toBeGreaterThan(0.6)
   expect(bottleneck).toBeNull()

@@ -37,7 +37,6 @@ test.each([
     'log-decisions',
     /of t-502.*coordinator crashes.*→ 'committed'.*→ 'aborted'/s,
   ],
-  ['caching', 'prevent-stale-fills', /of product 54.*version: 1 → 2.*cache: set.*version: 1/s],
   ['delivery-semantics', 'charge-once', /\+ payments.*is lost.*delivery 2.*\+ payments/s],
   ['rate-limiting', 'cap-the-bucket', /^(?!.*others).*level: 8.*(Count: \d\/6.*){6}/s],
   ['replication', 'wait-for-a-follower', /^(?!.*register).*\+ log.*store#1 crashes.*− log/s],
@@ -79,23 +78,19 @@ test.each([
     /votedFor: 'node#1'.*node#2 crashes.*votedFor: 'node#3'/s,
   ],
   [
+    'caching',
+    'delete-on-write',
+    'Delete the entry before the update',
+    /of product 55.*cache: DEL.*cache: SET.*"version":1.*version: 1 → 2/s,
+  ],
+  [
     'stateless-services',
-    'store-restarts',
-    'Read the row and then update it',
-    /select \* from sessions.*update sessions/s,
+    'limit-the-cart',
+    'Count the items, and then add one',
+    /select items from sessions.*shop#1: update sessions.*shop#2: update sessions/s,
   ],
-  [
-    'exchanges',
-    'orders-and-nothing-else',
-    'Raise the prefetch count',
-    /accounting#1 is paused(.*broker → accounting#1){3}/s,
-  ],
-  [
-    'distributed-data-consistency',
-    'backfill',
-    'Assume the initial numbers',
-    /loans crashes.*customer\.changed/s,
-  ],
+  ['distributed-data-consistency', 'compare', 'Retry from memory', /cards crashes.*cards is down/s],
+  ['redundancy', 'fence', 'Reject only seats that are taken', /is paused/],
   ['rolling-deployment', 'drop-column', 'Keep the old column', /alter table users.*version: 'v5'/s],
 ])('the story of %s/%s shows the cause of "%s"', async (id, exercise, title, expected) => {
   const lab = readLabFiles(labsFolder, id)
