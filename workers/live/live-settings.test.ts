@@ -21,3 +21,9 @@ test('names the cause if the file is in another encoding', () => {
     /live\.json .* is not valid UTF-8\. Line 1 .* Save the file as UTF-8\./,
   )
 })
+
+test('names the line and the cause of a syntax error', () => {
+  expect(() => readSaved(Buffer.from('{\n// None yet\n}'))).toThrow(
+    'is not valid JSON at line 2, because it contains a comment.',
+  )
+})

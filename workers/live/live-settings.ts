@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import { readUserText } from '../../app/analysis/formats/decode-text.ts'
+import { parseJsonFile } from '../../app/analysis/formats/json-mistakes.ts'
 import { userInputSchema } from '../../app/model/protocol/input-schemas.ts'
 import { getResourcePath } from '../content-paths.ts'
 
@@ -40,14 +41,15 @@ export type LiveSettings = z.infer<typeof settingsSchema> & {
 
 export class LiveStartError extends Error {}
 
+const readJson = (file: string): unknown =>
+  parseJsonFile('The file', readUserText('The file', readFileSync(file)))
+
 /** A lab without a folder or without the file gets the defaults. */
 export function readLiveSettings(labsFolder: string, labFolder: string | undefined): LiveSettings {
   const file = labFolder && path.join(labFolder, 'live.json')
   let settings: z.infer<typeof settingsSchema>
   try {
-    settings = settingsSchema.parse(
-      file && existsSync(file) ? JSON.parse(readUserText('It', readFileSync(file))) : {},
-    )
+    settings = settingsSchema.parse(file && existsSync(file) ? readJson(file) : {})
   } catch (error) {
     const reason = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message
     throw new LiveStartError(`${file} is invalid. Correct or delete it. ${reason}`)

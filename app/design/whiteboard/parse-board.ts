@@ -1,8 +1,8 @@
 /** Reads and writes `board.json`. An unfinished or contradictory board is still a valid file. */
 import { z } from 'zod'
+import { findJsonMistake } from '../../analysis/formats/json-mistakes.ts'
 import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import { DesignError } from '../challenge/design-error.ts'
-import { getLineAt } from '../challenge/parse-literal.ts'
 import { challengePlatform } from '../challenge/platform.ts'
 import { filesTable } from '../vocabulary/code-names.ts'
 import { modelSchema } from '../vocabulary/model-schema.ts'
@@ -118,13 +118,13 @@ export function parseBoard(text: string, kit?: Kit): Board {
   const advice = 'Correct the file.'
   if (text.length > maxBoardLength)
     fail(`The file has ${text.length} characters, but the limit is ${maxBoardLength}. ${advice}`)
+  const json = text.replace(/^\uFEFF/, '')
   let value: { version?: unknown } | null
   try {
-    value = JSON.parse(text.replace(/^\uFEFF/, ''))
-  } catch (error) {
-    const position = /position (\d+)/.exec((error as Error).message)
-    const line = position === null ? undefined : getLineAt(text, Number(position[1]))
-    fail(`The file is not valid JSON. ${advice}`, line)
+    value = JSON.parse(json)
+  } catch {
+    const { line, reason } = findJsonMistake(json)
+    fail(`The file is not valid JSON, because ${reason}. ${advice}`, line)
   }
   if (typeof value?.version === 'number' && value.version > 1)
     fail(`The board has version ${value.version}, but this app reads version 1. Update Orrery.`)

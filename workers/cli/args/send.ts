@@ -1,5 +1,6 @@
 /** Reads the list of inputs that `--send` names. */
 import { readFileSync } from 'node:fs'
+import { parseJsonFile } from '../../../app/analysis/formats/json-mistakes.ts'
 import { userInputLimits } from '../../../app/model/protocol/input-limits.ts'
 import { userInputSchema } from '../../../app/model/protocol/input-schemas.ts'
 import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
@@ -20,12 +21,12 @@ const fieldRules: Readonly<Record<string, string>> = {
 export function readInputFile(file: string): UserInput[] {
   let entries: unknown
   try {
-    entries = JSON.parse(readTextArgument(file, readFileSync(file)))
+    entries = parseJsonFile(file, readTextArgument(file, readFileSync(file)))
   } catch (error) {
     if (error instanceof UsageError) throw error
-    throw new UsageError(
-      `Could not read ${file} as JSON: ${(error as Error).message}. Write it as in ${example}.`,
-    )
+    const { message } = error as Error
+    const problem = error instanceof SyntaxError ? message : `Could not read ${file}: ${message}.`
+    throw new UsageError(`${problem} Write it as in ${example}.`)
   }
   if (!Array.isArray(entries))
     throw new UsageError(`${file} must contain a list, as in ${example}.`)
