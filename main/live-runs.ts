@@ -1,10 +1,14 @@
 /** Starts the live runs of the windows, and saves each one as it grows. */
+
 import { setTimeout } from 'node:timers/promises'
+import type { Replay } from '../app/analysis/replay/replay-format.ts'
+import type { SavedLab } from '../app/analysis/replay/write-replay.ts'
 import type { ApiCallerWindow } from '../app/contract/dispatcher.ts'
 import { createOrreryError } from '../app/contract/errors.ts'
 import { joinFaultList } from '../app/model/protocol/input-settings.ts'
 import type { LiveCommand } from '../app/model/protocol/live-types.ts'
 import type { RunSpec } from '../app/model/protocol/run-types.ts'
+import { TraceReader } from '../app/model/trace/reader.ts'
 import type { Supervisor } from '../app/simulation/supervisor/supervisor.ts'
 import type { LiveSettings } from '../workers/live/live-settings.ts'
 import { createRecordingName, RecordingFile } from '../workers/live/recording-file.ts'
@@ -22,7 +26,8 @@ interface LiveSeat {
 
 interface RecordingStorage {
   /** Marks the run's code and SQL as the user's own, so that its file needs no approval. */
-  trustCode(spec: RunSpec): void
+  trustCode(replay: Replay): void
+  describeLab(spec: RunSpec): Promise<SavedLab>
   save(file: string, text: string): Promise<void>
 }
 
@@ -51,6 +56,8 @@ export class LiveRuns {
     caller: ApiCallerWindow,
   ): Promise<{ run: number }> {
     const { createLivePassword, startLiveRun } = await loadLiveModule()
+    // If the lab has an error, the run reports it.
+    const lab = await this.#storage.describeLab(spec).catch(() => null)
     const earlier = this.#seats.get(caller)
     earlier?.run?.stop()
     await earlier?.run?.done
@@ -63,9 +70,11 @@ export class LiveRuns {
       const name = createRecordingName(spec.lab.id)
       const saver = new RecordingSaver({
         file: new RecordingFile(name, (text) => this.#storage.save(name, text)),
-        beforeSave: this.#storage.trustCode,
+        lab,
+        beforeSave: (_, replay) => this.#storage.trustCode(replay),
         onProblem: (message) => live.notify(message),
       })
+      const trace = new TraceReader()
       const live: LiveRun = startLiveRun(this.#supervisor, {
         ...seat,
         spec,
@@ -73,10 +82,15 @@ export class LiveRuns {
         onReady: (access) => caller.emit('live', { run: live.id, access }),
         onActivity: (activity) => caller.emit('live', { run: live.id, activity }),
         onGrowth: (read) => saver.noteGrowth(read),
-        onReport: (report) => report.type !== 'done' && forwardReport(report, live.id, caller),
+        onReport: (report) => {
+          if (report.type === 'trace') trace.append(report)
+          if (report.type !== 'done') forwardReport(report, live.id, caller)
+        },
       })
       seat.run = live
-      const saved = this.#reportEnd(live, saver, caller).finally(() => this.#unsaved.delete(live))
+      const saved = this.#reportEnd(live, saver, trace, caller).finally(() =>
+        this.#unsaved.delete(live),
+      )
       this.#unsaved.set(live, saved)
       return live
     })
@@ -98,6 +112,7 @@ export class LiveRuns {
   async #reportEnd(
     { id: run, done: ended }: LiveRun,
     saver: RecordingSaver,
+    trace: TraceReader,
     caller: ApiCallerWindow,
   ): Promise<void> {
     const { done, recorded, reason } = await ended
@@ -113,7 +128,7 @@ export class LiveRuns {
     const faults = joinFaultList(recorded)
     const { hasUserInputs } = await loadLiveModule()
     const { isSaved, problem } = hasUserInputs(liveRecording!)
-      ? await saver.finish(this.#supervisor, recorded, done)
+      ? await saver.finish(this.#supervisor, recorded, done, trace)
       : { isSaved: false, problem: undefined }
     const message = [reason, problem].filter(Boolean).join(' ')
     caller.emit('live', {

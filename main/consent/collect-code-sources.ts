@@ -72,17 +72,17 @@ function extractRunCode(top: string, text: string): string[] {
     return text.split('\n').flatMap(extractCodeFromLine)
   if (top !== 'runs') return []
   const replay = parseReplay(text)
-  return typeof replay === 'string' ? [] : Object.values(replay.code)
+  return typeof replay === 'string' ? [] : [replay.code, replay.files ?? {}].flatMap(Object.values)
 }
 
 /** Accepts more than the readers of these files do, so that no entry they accept is missed. */
 function extractCodeFromLine(line: string): string[] {
   try {
     const { run, files: generated } = JSON.parse(line.trim()) as {
-      run?: { code?: object; definition?: object }
+      run?: { code?: object; definition?: object; files?: object }
       files?: object
     }
-    const files: unknown[] = [run?.code, run?.definition, generated].flatMap((all) =>
+    const files: unknown[] = [run?.code, run?.definition, run?.files, generated].flatMap((all) =>
       Object.values(all ?? {}),
     )
     // A history entry stores a file as an array of lines, and a card stores it as a string.

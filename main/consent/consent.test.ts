@@ -12,9 +12,9 @@ import {
   type TestOrrery,
 } from '../../tests/fixtures/test-backend.ts'
 import { writeFiles } from '../../tests/support/temporary-files.ts'
+import { getConsentRecordsPath } from '../../workers/consent-records.ts'
 import { getResourcePath } from '../../workers/content-paths.ts'
 import { type OrreryBackend, startBackend } from '../start-backend.ts'
-import { getConsentRecordsPath } from './approval-records.ts'
 
 const foreign = "console.log('FOREIGN')"
 const consentFailure = { code: 'consent' }
@@ -201,7 +201,7 @@ describe('replays, history, and cards', () => {
       'history.jsonl': historyLine('// in the history'),
     })
     const saved = await run({ code: { 'order.ts': '// saved after the upgrade' } })
-    await client.replayText({ run: saved, rows: [] })
+    await client.replayText({ run: saved })
     await restart()
     await run({ code: { 'order.ts': '// sent by a program' } })
     const own = ['in the workspace', 'in the history', 'sent by a program', 'naive order']

@@ -8,16 +8,15 @@ import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
-import { describeFsError } from '../storage/fs-errors.ts'
-import type { ImportedFile } from '../transfer/before-import-hook.ts'
 import {
-  backUpConsentRecords,
   type ConsentRecords,
   getConsentRecordsPath,
   hashCodeForConsent,
   readConsentRecords,
-  writeConsentRecords,
-} from './approval-records.ts'
+} from '../../workers/consent-records.ts'
+import { describeFsError } from '../storage/fs-errors.ts'
+import type { ImportedFile } from '../transfer/before-import-hook.ts'
+import { backUpConsentRecords, writeConsentRecords } from './approval-records.ts'
 import {
   type ConsentCodeSource,
   extractCodeSources,

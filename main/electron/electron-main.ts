@@ -2,6 +2,7 @@
  * The Electron entry point. It opens no port, because files are served over `app://` and calls use
  * IPC.
  */
+
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -10,11 +11,12 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { app, type BrowserWindow, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
+import { defaultDataFolder } from '../../workers/data-folder.ts'
 import { type AcquiredInstanceLock, acquireInstanceLock } from '../instance-lock.ts'
 import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
 import type { OrreryBackend } from '../start-backend.ts'
 import { indexStaticAssets } from '../static-assets.ts'
-import { defaultDataFolder, type InstallPaths, resolveInstallPaths } from '../storage/paths.ts'
+import { type InstallPaths, resolveInstallPaths } from '../storage/paths.ts'
 import { serveApi } from './api-bridge.ts'
 import { hardenSession, isDevelopment, registerAppScheme } from './app-session.ts'
 import { matchBackgroundToTheme, setNativeTheme } from './appearance.ts'

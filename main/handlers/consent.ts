@@ -5,7 +5,7 @@ import type { consentMethods, FileAwaitingApproval } from '../../app/contract/co
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
-import { hashCodeForConsent } from '../consent/approval-records.ts'
+import { hashCodeForConsent } from '../../workers/consent-records.ts'
 import { extractLabCode } from '../consent/collect-code-sources.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { LabRepository } from '../labs/lab-repository.ts'

@@ -84,7 +84,7 @@ test('a replay, the history, and a card keep the modules of their run', async ()
   // The fake lab process returns the code that it received.
   expect((await done).result.tables.order?.code).toEqual([code])
   await client.keepPastRun({ run, title: 'A run', verdict: '', failed: false })
-  const { text } = await client.replayText({ run, rows: [] })
+  const { text } = await client.replayText({ run })
   const card = { lab, question: 'Why?', answer: 'Because.' }
   await client.keepCard({ ...card, run: { ...schedule, code, event: 1, check: 'c' } })
   await client.resetFile({ lab, file })

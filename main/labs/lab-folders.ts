@@ -14,6 +14,7 @@ import { type AuthoredFlashcard, parseFlashcards } from '../../app/model/lab/par
 import { type ParsedNote, parseNote } from '../../app/model/lab/parse-note.ts'
 import { renameJavaScriptFiles } from '../../app/model/lab/select-code-files.ts'
 import { labIdSchema } from '../../app/model/protocol/input-schemas.ts'
+import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 import { hashLabCode } from './hash-lab-code.ts'
@@ -29,10 +30,21 @@ export interface LoadedLab {
   readonly own: boolean
   /** Present if the lab represents a design challenge. */
   readonly challenge?: Challenge
+  /** Present if the lab consists of the files of a replay. */
+  readonly replay?: ReplayOrigin
   /** Present if the lab only stands for a folder that cannot be opened, and explains why. */
   readonly folderProblem?: RunProblem
   /** The {@link hashLabCode} of the files, if the build has computed it. */
   readonly codeHash?: string
+}
+
+export interface ReplayOrigin {
+  /** The ID of the lab that produced the run. */
+  readonly lab: string
+  readonly variant: string
+  readonly description: LabDescription
+  /** False if the replay has only the services of its lab, which can then only be read. */
+  readonly canRun: boolean
 }
 
 /** A lab as the build has parsed it. */

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { defaultDataFolder, resolveInstallPaths } from './paths.ts'
+import { defaultDataFolder } from '../../workers/data-folder.ts'
+import { resolveInstallPaths } from './paths.ts'
 
 test('finds build output next to the entry point in a clone and outside the archive in a packaged app', () => {
   expect(resolveInstallPaths(path.join('/clone', 'out', 'main'))).toEqual({

@@ -1,4 +1,5 @@
 /** Stores saved runs as replay files, which the user can copy, share, and delete. */
+
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
@@ -7,6 +8,7 @@ import { type Replay, serializeReplay } from '../../app/analysis/replay/replay-f
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { isReplayFileName, type SavedReplaySummary } from '../../app/contract/replays.ts'
 import { maxReplayCharacters } from '../../app/model/protocol/input-limits.ts'
+import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 
@@ -30,7 +32,7 @@ export class ReplayStore {
   async save(text: string): Promise<string> {
     const replay = parseOrThrow(text)
     const serializeSettings = (candidate: Replay) =>
-      serializeReplay({ ...candidate, appVersion: undefined, rows: [], batches: [] })
+      serializeReplay({ ...candidate, appVersion: undefined, rows: [], details: [], batches: [] })
     for (let suffix = 1; suffix <= maxReplaysPerFingerprint; suffix++) {
       const file = `${replay.fingerprint}${suffix === 1 ? '' : `-${suffix}`}.orrery`
       const existingText = await this.#readText(file)
@@ -67,7 +69,8 @@ export class ReplayStore {
         unread.push(file)
         continue
       }
-      const { lab, variant, scenario, seed, events, fingerprint } = replay
+      const { lab, variant, scenario, seed, events, fingerprint, description } = replay
+      const { faults, inputs, liveRecording } = splitFaultList(replay.faults)
       const { mtimeMs } = await stat(path.join(this.#folder, file))
       replays.push({
         file,
@@ -78,7 +81,12 @@ export class ReplayStore {
         events,
         fingerprint,
         edited: Object.keys(replay.code).length > 0,
-        faults: replay.faults.length,
+        ...(description && {
+          titles: { lab: description.title, scenario: description.scenario.title },
+        }),
+        faults: faults.length,
+        inputs: inputs.length,
+        isLive: liveRecording !== undefined && liveRecording.program === undefined,
         savedAtMs: mtimeMs,
       })
     }

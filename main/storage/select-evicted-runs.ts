@@ -1,6 +1,7 @@
 /**
- * Decides which runs leave the history. One entry with a live recording can be as large as a
- * thousand others, so large entries have their own allowance and never displace ordinary ones.
+ * Decides which runs leave the history. One entry with a live recording or a custom lab can be as
+ * large as a thousand others, so such entries have their own allowance and never displace ordinary
+ * ones.
  */
 import type { RunHistoryEntry } from '../../app/contract/run-history.ts'
 import type { SizedEntry } from './jsonl-file.ts'
@@ -24,7 +25,9 @@ function findRecording({ value }: Run): object | undefined {
 }
 
 const isLarge = (run: Run): boolean =>
-  run.characters > maxOrdinaryCharacters || findRecording(run) !== undefined
+  run.characters > maxOrdinaryCharacters ||
+  run.value.run.files !== undefined ||
+  findRecording(run) !== undefined
 
 const sumCharacters = (runs: readonly Run[]): number =>
   runs.reduce((sum, { characters }) => sum + characters, 0)

@@ -2,16 +2,18 @@
  * The Node.js entry point, which serves the app to the user's browser over loopback without
  * Electron.
  */
+
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { version } from '../../package.json' with { type: 'json' }
+import { defaultDataFolder } from '../../workers/data-folder.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { type AcquiredInstanceLock, acquireInstanceLock } from '../instance-lock.ts'
 import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
 import { type OrreryBackend, startBackend } from '../start-backend.ts'
 import { indexStaticAssets } from '../static-assets.ts'
-import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
+import { resolveInstallPaths } from '../storage/paths.ts'
 import { findUnsavedWork, listUnsavedWork } from '../storage/unsaved-work.ts'
 import {
   type LoopbackServer,

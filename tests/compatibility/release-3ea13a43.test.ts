@@ -84,7 +84,7 @@ test('3ea13a43: every replay is identical and needs no new approval', async () =
     expect(await call('readReplay', { text }), name).toMatchObject({ labChanged })
     const { replay, result, run } = await repeatReplay(text)
     expect(result, name).toMatchObject({ error: null, fingerprint: replay.fingerprint })
-    const savedAgain = await call('replayText', { run, rows: [] })
+    const savedAgain = await call('replayText', { run })
     expect(await call('readReplay', { text: savedAgain.text }), name).toMatchObject({
       replay: { appVersion: version },
     })

@@ -64,9 +64,9 @@ test('consent: a replay with code is view-only until its code is approved', asyn
   await test.step('the panes show the recorded events', async () => {
     await open()
     await expect(bar).toContainText('can do anything that your own programs can do', longTimeout)
-    await expect(status).toHaveText('recorded events, not replayed', longTimeout)
-    expect(await panes.event()).toEqual({ at: events, of: events })
-    await expect(page.getByText('A replay file does not record tables.')).toBeVisible()
+    await expect(status).toHaveText('Original run, as recorded', longTimeout)
+    await expect.poll(async () => (await panes.event()).of).toBe(events)
+    await expect(page.locator('.checks > li').first()).toBeVisible()
     await panes.dragTo(0.4)
     expect((await panes.event()).at).toBeLessThan(events)
     for (const tab of ['Charts', 'Trace', 'Log', 'Compare']) {

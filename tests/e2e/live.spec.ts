@@ -84,7 +84,7 @@ desktopTest('the recording survives a killed app, and opens again', async ({ orr
   await page.getByRole('button', { name: 'Go live' }).waitFor()
   await page.keyboard.press('ControlOrMeta+Shift+O')
   await page.getByRole('button', { name: /Unfinished live run/ }).click()
-  await expect(page.locator('.replay-line')).toContainText('replayed: not compared')
+  await expect(page.locator('.replay-line')).toContainText('The live run had not ended')
 })
 
 test('a reader takes their own route live in the shop, and returns to the lesson', async ({

@@ -11,16 +11,7 @@ const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed
 const longTimeout = { timeout: 60_000 }
 const verdict = (page: Page) => page.locator('.replay-line [role="status"]')
 
-/** Opens a replay of a network partition that the first released version saved. */
-async function openOldReplay(page: Page) {
-  await drop(page, readFileSync(path.join('tests', 'compatibility', 'with-a-cut.orrery'), 'utf8'))
-  const line = page.locator('.replay-line')
-  await expect(line).toContainText('When this run was recorded, a network partition', longTimeout)
-  await page.getByRole('button', { name: 'Show difference' }).click()
-  const kept = page.getByRole('dialog').getByRole('region', { name: /^Recorded/ })
-  await expect(kept.locator('li.parts')).toContainText('drop')
-  await page.keyboard.press('Escape')
-}
+const readSample = (name: string) => readFileSync(path.join('tests/compatibility', name), 'utf8')
 
 test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
   orrery.preferExplore()
@@ -43,28 +34,50 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
     seed: 42,
   })
 
-  await test.step('a diverging replay shows both runs', async () => {
+  const bar = page.locator('.replay-line')
+
+  await test.step('a diverging replay shows its recording, and offers the new run', async () => {
     const buffer = Buffer.from(JSON.stringify({ ...saved, seed: 43 }))
     const other = { name: 'other.orrery', mimeType: 'application/json', buffer }
     await panes.chooseFile(other, () => page.keyboard.press('ControlOrMeta+O'))
-    await expect(verdict(page)).toHaveText(/^diverged at event \d+$/, longTimeout)
+    await expect(bar).toContainText(/The new run first differs at event \d+/, longTimeout)
+    await expect(verdict(page)).toHaveText('Original run, as recorded')
+    expect((await panes.event()).of).toBe(saved.events)
+    await bar.getByRole('button', { name: 'Show new run' }).click()
+    await expect(verdict(page)).toHaveText('New run, not the original')
     await page.getByRole('button', { name: 'Show difference' }).click()
     const sides = page.getByRole('dialog')
     await expect(sides.locator('section li.parts')).toHaveCount(2)
     await sides.getByRole('button', { name: /^Go to event/ }).click()
     await expect(sides).toHaveCount(0)
-    const event = Number(((await verdict(page).textContent()) ?? '').replace(/\D/g, ''))
+    const event = Number(/at event (\d+)/.exec((await bar.textContent()) ?? '')?.[1])
     await expect.poll(async () => (await panes.event()).at).toBe(event)
+    await bar.getByRole('button', { name: 'Show original run' }).click()
+    await expect(verdict(page)).toHaveText('Original run, as recorded')
   })
 
-  await test.step('a replay of a missing scenario changes nothing', async () => {
-    await drop(page, JSON.stringify({ ...saved, scenario: 'gone' }))
-    await expect(page.getByText('this lab has no scenario “gone”')).toBeVisible()
-    await expect(verdict(page)).toHaveText(/^diverged/)
+  await test.step('the verdicts and the history need no events and no scenario', async () => {
+    await drop(page, JSON.stringify({ ...saved, scenario: 'gone', rows: [] }))
+    await expect(bar).toContainText('no longer has the scenario “gone”')
+    await page.getByRole('button', { name: 'show history' }).first().click()
+    await expect(page.locator('.story')).toContainText(saved.outcome.checks[0].witness.because)
   })
 
-  await test.step('a replay from an older version explains why it diverges', () =>
-    openOldReplay(page))
+  await test.step('an old replay shows its events, and Run shows the new run', async () => {
+    await drop(page, readSample('with-a-cut.orrery'))
+    await expect(bar).toContainText('recorded with simulation version 1,', longTimeout)
+    expect((await panes.event()).of).toBe(JSON.parse(readSample('with-a-cut.orrery')).events)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(verdict(page)).toHaveText('New run, not the original')
+  })
+
+  await test.step('an old replay without events shows no run until it is asked to', async () => {
+    await drop(page, readSample('84fae8aa/database.orrery'))
+    await expect(verdict(page)).toHaveText('The original run is unavailable', longTimeout)
+    await expect(page.locator('.checks > li')).toHaveCount(0)
+    await bar.getByRole('button', { name: 'Show new run' }).click()
+    await expect(page.locator('.checks > li').first()).toBeVisible()
+  })
 
   await test.step("the replay's code is shown without replacing the user's code", async () => {
     const order: string[] = ['// from somebody else']
@@ -127,6 +140,8 @@ test('names the library that changed since a replay was recorded', async ({ orre
   await page.getByRole('button', { name: 'Run their code' }).click()
   const line = page.locator('.replay-line')
   await expect(line).toContainText('recorded with opossum 8.1.4, but', longTimeout)
+  await line.getByRole('button', { name: 'Show new run' }).click()
+  await expect(verdict(page)).toHaveText('New run, not the original')
 
   const downloading = page.waitForEvent('download')
   await page.keyboard.press('ControlOrMeta+Shift+S')

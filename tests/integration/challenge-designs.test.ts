@@ -174,7 +174,7 @@ test('a replay contains the design, and needs consent on another computer', asyn
     'extra.ts': "console.log('A service that the starting design lacks')",
   })
   const original = await author.run()
-  const { text } = await author.client.replayText({ run: original.run, rows: [] })
+  const { text } = await author.client.replayText({ run: original.run })
 
   const { client, run, approve } = openApp()
   const { replay, labChanged } = await client.readReplay({ text })
@@ -404,7 +404,7 @@ test('a replay of an own design runs without that design', async () => {
   await author.client.continueInCode({ challenge: own.id, stage: 1, board: board! })
   const original = await author.run({ lab: own.lab, scenario: 'normal' })
   expect(original.result.error).toBeNull()
-  const { text } = await author.client.replayText({ run: original.run, rows: [] })
+  const { text } = await author.client.replayText({ run: original.run })
   expect((await author.client.readReplay({ text })).replay.lab).toBe(own.lab)
 
   const { client, run, dataFolder } = openApp()
@@ -419,7 +419,7 @@ test('a replay of an own design runs without that design', async () => {
   expect((await client.listOwnDesigns({})).designs).toEqual([])
   const file = path.join(dataFolder, 'likes.orrery')
   writeFileSync(file, text)
-  expect((await runOrreryCli('replay', file)).out).toContain('identical')
+  expect((await runOrreryCli('replay', file, '--approve-code')).out).toContain('identical')
   const damaged = JSON.stringify({ ...JSON.parse(text), model: { name: 'Likes' } })
   await expect(client.readReplay({ text: damaged })).rejects.toThrow('The model in this replay')
 })

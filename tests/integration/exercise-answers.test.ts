@@ -117,7 +117,7 @@ test('solving one exercise does not solve another', async () => {
   const { run: id, result } = await run({ ...large, scenario: 'large', seed: failed!.seed })
   expect(result.checks[0]?.witness).toMatchObject({ event: failed!.event })
   const { replay } = await client.readReplay({
-    text: (await client.replayText({ run: id, rows: [] })).text,
+    text: (await client.replayText({ run: id })).text,
   })
   expect(replay).toMatchObject({ exercise: large.exercise, code: { [file]: startingShop } })
 
@@ -169,7 +169,7 @@ test('an export contains the answers, which need approval after an import', asyn
 test("another person's replay of the starting code needs no approval", async () => {
   const source = openApp()
   const { run: id } = await source.run(charge)
-  const { text } = await source.client.replayText({ run: id, rows: [] })
+  const { text } = await source.client.replayText({ run: id })
   const { client, run } = openApp()
   const { replay } = await client.readReplay({ text })
   const { files } = await client.reviewCode({ lab, variant: 'pattern', code: replay.code })

@@ -103,7 +103,7 @@ test('a failing sweep suggests commands that work, and its replay survives a ren
   const { stdout } = await runSuggested('reproduce', failed.out)
   expect(getFingerprint(stdout)).toBe(getFingerprint(failed.out))
   expect((await runSuggested('replay', failed.error)).stdout).toContain('identical')
-  expect((await orrery('replay', 'a.orrery')).error).toContain('add --lab DIR')
+  expect((await orrery('replay', 'a.orrery')).error).toContain('add --approve-code')
   renameSync(path.join(cwd, folder), path.join(cwd, 'renamed'))
   const replayed = await orrery('replay', 'a.orrery', '--lab', 'renamed', '--json')
   expect(JSON.parse(replayed.out)).toMatchObject({ verdict: 'identical', labChanged: false })

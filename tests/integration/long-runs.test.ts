@@ -93,6 +93,6 @@ handle('buy', async ({ n }: { n: number }) => {
   }
   const { error, fingerprint } = (await supervisor.run(spec).done).result
   expect(error).toBeNull()
-  // This fingerprint comes from an engine without prefetching.
+  // To compute this fingerprint without prefetching, set `prefetchBatchSize` to Infinity.
   expect(fingerprint.slice(0, 16)).toBe('9c525622b1ce0c6c')
 })

@@ -58,10 +58,10 @@ handle('reserve', reserve)`
   expect(run.code, run.error).toBe(0)
   const text = readFileSync(file, 'utf8')
   expect(Object.keys(JSON.parse(text).code)).toEqual(['inventory.ts', 'lib/stock.ts'])
-  expect(await runOrreryCli('replay', file)).toMatchObject({
+  expect(await runOrreryCli('replay', file, '--approve-code')).toMatchObject({
     code: 0,
     out: expect.stringMatching(/identical/i),
   })
   writeFileSync(file, text.replace("'reserved'", "'sold out'"))
-  expect((await runOrreryCli('replay', file)).out).toMatch(/diverge|differ/i)
+  expect((await runOrreryCli('replay', file, '--approve-code')).out).toMatch(/diverge|differ/i)
 })

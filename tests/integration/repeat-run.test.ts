@@ -34,7 +34,6 @@ import type { RunHandle } from '../../renderer/workspace/current-run/run-handle.
 import type { RunState } from '../../renderer/workspace/current-run/run-state.ts'
 import { runStore } from '../../renderer/workspace/current-run/run-store.ts'
 import { copyOpenLab } from '../../renderer/workspace/custom-labs/copy-open-lab.ts'
-import { replayStore } from '../../renderer/workspace/replay/replay-verification-store.ts'
 import { createBranchRequest } from '../../renderer/workspace/run-history/branch-run.ts'
 import { openPastRun } from '../../renderer/workspace/run-history/saved-runs.ts'
 import {
@@ -198,13 +197,12 @@ describe.each<[string, () => Promise<void>, string]>([
     expect(await readFingerprint(() => runStore.start(card))).toBe(fingerprint)
   })
 
-  test('is the same in the history, or reports that the lab itself has changed', async () => {
+  test('is the same in the history', async () => {
     const { runs } = await getRpcClient().pastRuns({ lab: request.lab })
     const replayed = await readFingerprint(() =>
       openPastRun(runs.find(({ title }) => title === name)!),
     )
-    if (request.definition) expect(replayStore.get().replaying?.labChanged).toBe(true)
-    else expect(replayed).toBe(fingerprint)
+    expect(replayed).toBe(fingerprint)
   })
 })
 

@@ -28,31 +28,39 @@ test('replays a crash-point run with edited code and faults identically', async 
   const file = await saveRun('crash.orrery', ...outbox, ...args)
   expect(file).toMatchObject({ faults: [JSON.parse(fault)], withoutScenarioFaults: true, seed: 9 })
   expect(file.code).toEqual({ 'order.ts': [...shipped.split('\n'), '// mine, “quoted”', ''] })
-  const { code: exit, out } = await runOrreryCli('replay', at('crash.orrery'))
+  const { code: exit, out } = await runOrreryCli('replay', at('crash.orrery'), '--approve-code')
   expect(exit).toBe(0)
   expect(out).toContain('✓ replayed: identical')
   expect(out).toContain(`fingerprint  ${file.fingerprint}`)
 })
 
-test('prints a notice on stderr in replay and compare only for a file with code', async () => {
+test('replay and compare need approval only for a file with unknown code', async () => {
   const file = await saveRun('plain.orrery', 'retry')
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const code = { 'shop.ts': [...shipped.split('\n'), '// A comment leaves the run unchanged.'] }
   const [plain, edited] = [at('plain.orrery'), at('edited.orrery')]
   writeFileSync(edited, JSON.stringify({ ...file, code }))
-  const notice = `Notice: ${edited} contains code (shop.ts), and this command runs it.`
+  const error = expect.stringMatching(/not approved: shop\.ts\..*add --approve-code/)
 
   const silent = await runOrreryCli('replay', plain, '--json')
-  expect(silent).toMatchObject({ code: 0, error: expect.not.stringContaining('Notice') })
   expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
+  expect(await runOrreryCli('replay', edited, '--json')).toEqual({ code: 2, out: '', error })
+  expect(await runOrreryCli('compare', plain, edited)).toEqual({ code: 2, out: '', error })
 
-  const replayed = await runOrreryCli('replay', edited, '--json')
-  expect(replayed).toMatchObject({ code: 0, error: expect.stringContaining(notice) })
+  const replayed = await runOrreryCli('replay', edited, '--json', '--approve-code')
   expect(JSON.parse(replayed.out).verdict).toBe('identical')
+  expect((await runOrreryCli('compare', plain, edited, '--approve-code')).code).toBe(0)
+})
 
-  const compared = await runOrreryCli('compare', plain, edited, '--json')
-  expect(compared.error.match(/Notice: .*? runs it\./g)).toEqual([notice])
-  expect(JSON.parse(compared.out)).toBeTypeOf('object')
+test('needs no approval for the starting code of an exercise', async () => {
+  const file = await saveRun(
+    'start.orrery',
+    'transactional-outbox',
+    '--exercise',
+    'repair-the-relay',
+  )
+  expect(file.code).toBeDefined()
+  expect((await runOrreryCli('replay', at('start.orrery'))).code).toBe(0)
 })
 
 test('shows both sides of a divergence', async () => {
@@ -62,6 +70,10 @@ test('shows both sides of a divergence', async () => {
   expect(code).toBe(1)
   expect(out).toMatch(/✗ diverged at event \d+: /)
   expect(out).toContain('have changed since this replay was recorded')
+  expect(out).toContain('The original run, as recorded')
+  const compared = await runOrreryCli('compare', at('seed.orrery'), at('other.orrery'))
+  expect(compared.out).toContain('new run of other.orrery')
+  expect(compared.out).not.toContain('new run of seed.orrery')
   const sides = out.split('\n').filter((line) => /^[−+] /.test(line))
   expect(sides.map((line) => line[0]).join('')).toBe('−−−−++++')
   const json = JSON.parse((await runOrreryCli('replay', at('other.orrery'), '--json')).out)
@@ -96,7 +108,7 @@ test('reports the diverging batch for a file without rows', async () => {
 
 test('reports an error for an invalid replay file', async () => {
   const expectRejected = async (args: string[], message: RegExp | string) => {
-    const { code, out, error } = await runOrreryCli('replay', ...args)
+    const { code, out, error } = await runOrreryCli('replay', ...args, '--json')
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
     expect(error).toMatch(message)
   }

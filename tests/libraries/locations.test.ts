@@ -89,7 +89,7 @@ test('the stepper, a saved trace, and an export find the module', async () => {
   expect(lines.findInFile('lib/b.ts', row)).toMatchObject(location)
   expect(lines.findInFile('app.ts', row)).toBeNull()
   const saved = new TraceReader()
-  unpackTrace(packTrace(trace), saved)
+  unpackTrace(packTrace(trace)!, saved)
   expect([saved.module(row), saved.line(row)]).toEqual(['lib/b.ts', 3])
   const csv = [...writeTraceCsv(trace)].join('').split(/\r?\n/)
   expect(csv[0]).toMatch(/,line,value,payload,module$/)

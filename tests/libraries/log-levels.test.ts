@@ -29,7 +29,7 @@ test.each(['simulation', 'threads'] as const)('records the levels on %s', async 
   )
   const levels = ['error', 'warning', 'info', 'debug', 'warning', 'info', 'info']
   expect(listLevels(trace)).toEqual(levels)
-  expect(listLevels(unpackTrace(packTrace(trace), new TraceReader()))).toEqual(levels)
+  expect(listLevels(unpackTrace(packTrace(trace)!, new TraceReader()))).toEqual(levels)
 })
 
 test.each(['', 'pino.destination(1)'])('records the levels of pino(%s)', async (destination) => {

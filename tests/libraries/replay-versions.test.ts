@@ -30,11 +30,11 @@ test('records the imported libraries and the libraries that they load', () => {
 test('names the changed library only if the run diverges', async () => {
   const libraries = { ...saved.libraries, opossum: { version: '8.1.4', hash: '0'.repeat(16) } }
   writeFileSync(file, JSON.stringify({ ...saved, libraries }))
-  const identical = await runOrreryCli('replay', file, '--json')
+  const identical = await runOrreryCli('replay', file, '--approve-code', '--json')
   expect(JSON.parse(identical.out)).toMatchObject({ verdict: 'identical', reason: null })
 
   writeFileSync(file, JSON.stringify({ ...saved, libraries, seed: 2 }))
-  const { code, out } = await runOrreryCli('replay', file)
+  const { code, out } = await runOrreryCli('replay', file, '--approve-code')
   expect(code).toBe(1)
   expect(out).toContain(
     `\nThis run was recorded with opossum 8.1.4, but this installation has ${version}.\n`,

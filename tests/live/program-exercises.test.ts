@@ -64,7 +64,7 @@ describe.skipIf(!canRunPrograms || installedPostgresBinaries === null)('a progra
     })
     // The history links the late command to its commit, and marks that link as a guess.
     if (design === 'no-tombstone') expect(JSON.stringify(story)).toContain('"matched"')
-    const replayed = await runOrreryCli('replay', file, '--json')
+    const replayed = await runOrreryCli('replay', file, '--json', '--approve-code')
     expect(JSON.parse(replayed.out).verdict, replayed.error).toBe('identical')
   })
 })

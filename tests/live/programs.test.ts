@@ -26,7 +26,7 @@ describe.skipIf(!canRunPrograms)('run --service', { timeout: 240_000 }, () => {
       const failure = { checkId: 'no-duplicate-charge' }
       expect(verdict).toMatchObject({ result: 'failed', failure })
       expect(readFileSync(file, 'utf8')).not.toContain('payments.mjs')
-      const { out, error } = await runOrreryCli('replay', file, '--lab', lab, '--json')
+      const { out, error } = await runOrreryCli('replay', file, '--approve-code', '--json')
       expect(JSON.parse(out).verdict, error).toBe('identical')
     })
 
@@ -38,7 +38,7 @@ describe.skipIf(!canRunPrograms)('run --service', { timeout: 240_000 }, () => {
       const text = JSON.stringify(JSON.parse(readFileSync(file, 'utf8')))
       expect(text).toContain(field)
       writeFileSync(edited, text.replace(field, `"command":"touch ${marker}",${field}`))
-      const { code, error } = await runOrreryCli('replay', edited, '--lab', lab)
+      const { code, error } = await runOrreryCli('replay', edited, '--approve-code')
       expect([code === 0, existsSync(marker)], error).toEqual([false, false])
     })
 

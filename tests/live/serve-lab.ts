@@ -54,7 +54,7 @@ export async function serveLab(lab: string, ...flags: string[]) {
       child.kill('SIGINT')
       setTimeout(() => child.kill('SIGINT'), 5)
       expect((await exited)[0], errors).toBe(0)
-      const replayed = await runOrreryCli('replay', file)
+      const replayed = await runOrreryCli('replay', file, '--approve-code')
       expect(replayed.code, replayed.out + replayed.error).toBe(0)
       return errors
     },

@@ -51,7 +51,7 @@ const layers: readonly Layer[] = [
   },
   { files: 'app/analysis/stepping/', from: ['app/'], packages: ['diff'] },
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },
-  { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },
+  { files: 'app/analysis/replay/', from: ['app/'], packages: ['@babel/parser', 'zod'] },
   { files: 'app/progress/study/', from: ['app/'], packages: ['ts-fsrs'] },
   {
     files: 'app/content/rebase/',
@@ -78,6 +78,7 @@ const layers: readonly Layer[] = [
     from: ['app/', 'workers/', 'package.json', 'resources/courses/courses.ts'],
     packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite', 'yauzl'],
   },
+  { files: 'workers/consent-records.ts', from: [], packages: ['node:', 'zod'] },
   {
     files: 'workers/servers/',
     from: ['app/', 'workers/'],
@@ -95,6 +96,8 @@ const layers: readonly Layer[] = [
       'app/',
       'main/',
       'package.json',
+      'workers/consent-records.ts',
+      'workers/data-folder.ts',
       'workers/count-judging-processes.ts',
       'workers/fork-lab-process.ts',
       'workers/content-paths.ts',
@@ -186,6 +189,7 @@ const layers: readonly Layer[] = [
       'app/model/protocol/sql-query.ts',
       'app/analysis/replay/version-changes.ts',
       'app/analysis/replay/replay-format.ts',
+      'app/analysis/replay/recording.ts',
       'app/analysis/replay/rows-codec.ts',
       'app/analysis/replay/verify-replay.ts',
       // This file contains only data that maps course sections to labs.

@@ -1,12 +1,19 @@
 /** Saves a live run while it grows and when it ends, for the app and for `orrery serve`. */
+import type { ReplayRecording } from '../../app/analysis/replay/recording.ts'
 import {
   createReplay,
   missingFingerprint,
   type Replay,
   type ReplayedRunOutcome,
-  serializeReplay,
 } from '../../app/analysis/replay/replay-format.ts'
+import {
+  addLab,
+  recordFinishedRun,
+  type SavedLab,
+  writeReplay,
+} from '../../app/analysis/replay/write-replay.ts'
 import type { RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
+import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { version as appVersion } from '../../package.json' with { type: 'json' }
 import type { RecordingFile, SaveOutcome } from './recording-file.ts'
@@ -17,8 +24,10 @@ const unfinished: ReplayedRunOutcome = { fingerprint: missingFingerprint, events
 
 export interface RecordingSaverOptions {
   readonly file: Pick<RecordingFile, 'save'>
+  /** Null if the lab could not be described. The inputs are then saved without it. */
+  readonly lab: SavedLab | null
   /** Called before each save. */
-  beforeSave(recorded: RunSpec): void
+  beforeSave(recorded: RunSpec, replay: Replay): void
   /** Called if a save fails while the run continues, once for each different message. */
   onProblem(message: string): void
 }
@@ -58,40 +67,48 @@ export class RecordingSaver {
 
   /**
    * Saves the run that has ended. If its lab process was killed, the run has no fingerprint yet, so
-   * it is then repeated and saved again. `addRows` can add the events to a finished replay.
+   * it is then repeated and saved again.
    */
   async finish(
     supervisor: Pick<Supervisor, 'run'>,
     recorded: RunSpec,
-    { result, batches }: RunDoneReport,
-    addRows?: (replay: Replay) => Promise<Replay>,
+    done: RunDoneReport,
+    trace: TraceReader,
   ): Promise<SaveOutcome> {
     this.#hasEnded = true
     clearInterval(this.#timer)
     await this.#writing
-    if (result.fingerprint !== '' && result.error?.code !== 'stopped')
-      return this.#save(recorded, { ...result, batches }, addRows)
+    if (isComplete(done)) return this.#saveFinished(recorded, done, trace)
     const first = await this.#save(recorded, unfinished)
-    const repeated = await supervisor.run({ ...recorded, history: false }).done
-    if (repeated.result.fingerprint === '' || repeated.result.error?.code === 'stopped')
-      return first
-    const second = await this.#save(
-      recorded,
-      { ...repeated.result, batches: repeated.batches },
-      addRows,
-    )
+    const repeatedTrace = new TraceReader()
+    const repeated = await supervisor.run(recorded, (report) => {
+      if (report.type === 'trace') repeatedTrace.append(report)
+    }).done
+    if (!isComplete(repeated)) return first
+    const second = await this.#saveFinished(recorded, repeated, repeatedTrace)
     return second.isSaved || !first.isSaved ? second : first
+  }
+
+  async #saveFinished(recorded: RunSpec, done: RunDoneReport, trace: TraceReader) {
+    const recording = await recordFinishedRun(recorded, trace, done)
+    return this.#save(recorded, { ...done.result, batches: done.batches }, recording)
   }
 
   async #save(
     recorded: RunSpec,
     outcome: ReplayedRunOutcome,
-    addRows?: (replay: Replay) => Promise<Replay>,
+    recording?: ReplayRecording,
   ): Promise<SaveOutcome> {
+    const { file, lab, beforeSave } = this.#options
     const created = createReplay(recorded, outcome)
     if (typeof created === 'string') return { isSaved: false, problem: created }
-    this.#options.beforeSave(recorded)
-    const replay = { ...created, appVersion }
-    return this.#options.file.save(serializeReplay(addRows ? await addRows(replay) : replay))
+    const replay = { ...(lab ? addLab(created, recorded, lab) : created), ...recording, appVersion }
+    const written = await writeReplay(replay)
+    if (typeof written === 'string') return { isSaved: false, problem: written }
+    beforeSave(recorded, written.replay)
+    return file.save(written.text)
   }
 }
+
+const isComplete = ({ result }: RunDoneReport): boolean =>
+  result.fingerprint !== '' && result.error?.code !== 'stopped'

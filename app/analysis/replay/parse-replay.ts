@@ -13,12 +13,15 @@ import {
   variantIdSchema,
 } from '../../model/protocol/input-schemas.ts'
 import { parseLenientJson } from '../formats/lenient-json.ts'
+import { isEmbeddablePath } from './embedded-lab.ts'
+import { recordedDescriptionSchema, recordedOutcomeSchema } from './parse-recording.ts'
 import { type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
 /** A source file stored as an array of lines. The size limit applies to the joined text. */
 const source = z.array(z.string()).transform((lines) => lines.join('\n'))
+const base64Lines = z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/))
 const packageName = z.string().regex(/^[@a-z0-9][\w./-]{0,99}$/)
 const libraryVersion = z.strictObject({
   version: z.string().regex(/^\d[\w.+-]{0,63}$/),
@@ -45,7 +48,11 @@ const replayFileSchema = z.strictObject({
   model: z.looseObject({}).optional(),
   code: z.record(codeFileNameSchema, source.pipe(sourceTextSchema)).default({}),
   batches: z.array(digest(16)).max(100_000).default([]),
-  rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),
+  files: z.record(z.string().refine(isEmbeddablePath), source.pipe(sourceTextSchema)).optional(),
+  description: recordedDescriptionSchema.optional(),
+  outcome: recordedOutcomeSchema.optional(),
+  rows: base64Lines.default([]),
+  details: base64Lines.optional(),
 })
 
 /** Returns the parsed replay, or an error message. */
@@ -90,6 +97,8 @@ const expectedFormats = new Map([
   ['fingerprint', '64 lowercase hexadecimal digits'],
   ['batches', '16 lowercase hexadecimal digits'],
   ['rows', 'a line of up to 100 Base64 characters'],
+  ['details', 'a line of up to 100 Base64 characters'],
+  ['files', 'a path such as "lab.ts" or "services/order.ts"'],
   ['code', 'a service file such as "order.ts" or a module such as "lib/retry.ts"'],
 ])
 

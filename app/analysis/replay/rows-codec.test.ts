@@ -5,9 +5,8 @@ import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
 import { formatTrace } from '../../model/trace/text/format-trace.ts'
 import { findFirstDivergence } from '../compare/divergence.ts'
-import { maxReplayRows } from './replay-format.ts'
 import { decodeReplayRows, encodeReplayRows } from './rows-codec.ts'
-import { packTrace, unpackTrace } from './trace-codec.ts'
+import { maxReplayRows, packTrace, unpackTrace } from './trace-codec.ts'
 import { VarintReader, VarintWriter } from './varint.ts'
 
 function makeTrace(orders: number): TraceReader {
@@ -57,7 +56,7 @@ test('preserves any number through delta encoding', () => {
 })
 
 test('either decodes or rejects arbitrarily corrupted bytes', () => {
-  const packed = packTrace(makeTrace(3))
+  const packed = packTrace(makeTrace(3))!
   // Truncated bytes never decode, so half of the cases keep their length.
   const cuts = fc.oneof(fc.constant(0), fc.nat(40))
   const change = fc.record({

@@ -14,8 +14,10 @@ import {
 import { findPayloadEnd, readPayload, TracePayloadWriter } from '../../model/trace/payload-codec.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import { createEmptyLane, type ModuleLineRange } from '../../model/trace/source-lines.ts'
-import { maxReplayRows } from './replay-format.ts'
 import { VarintReader, VarintWriter } from './varint.ts'
+
+/** More rows than this would rarely fit in a replay file. */
+export const maxReplayRows = 250_000
 
 /**
  * The columns in storage order. `from` returns the base value that each cell is encoded relative
@@ -34,7 +36,8 @@ const columns = [
   { name: 'value', from: (previous: number) => previous },
 ] as const
 
-export function packTrace(trace: TraceReader): Uint8Array {
+/** Returns null if the names and lanes are too large. */
+export function packTrace(trace: TraceReader): Uint8Array | null {
   const output = new VarintWriter()
   output.number(trace.count)
   const tables = new TracePayloadWriter(new Uint8Array(8 * payloadChunkBytes))
@@ -43,7 +46,7 @@ export function packTrace(trace: TraceReader): Uint8Array {
     .lane(0)
     .modules?.map(({ file, offset, lineCount }) => [file, offset, lineCount])
   const end = tables.put(modules ? [trace.names, lanes, modules] : [trace.names, lanes], 0)
-  if (end < 0) throw new Error('replay: the names and lanes exceed 8 MB')
+  if (end < 0) return null
   output.bytes(tables.bytes, 0, end)
   for (const { name, from } of columns) {
     let previous = 0

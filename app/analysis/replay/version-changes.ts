@@ -18,7 +18,7 @@ export function explainReplayVersionDivergence(
 function describeVersionChange(recorded: number): string | null {
   if (recorded === simulationVersion) return null
   return (
-    `This run was recorded with simulation version ${recorded}, ` +
+    `The replay was recorded with simulation version ${recorded}, ` +
     `but this installation has version ${simulationVersion}.`
   )
 }

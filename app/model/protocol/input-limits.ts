@@ -8,6 +8,8 @@ export const maxAddedFaults = 1_000
 
 /** The maximum length of a replay file in characters. */
 export const maxReplayCharacters = 3_000_000
+/** The maximum size of a replay file that Orrery writes, which must fit in one call. */
+export const maxReplayBytes = 4_000_000
 
 /** The limits on what the user can send into one run. Together, the inputs fit in a replay file. */
 export const userInputLimits = {

@@ -3,36 +3,7 @@ import type { SourceLocation } from '../trace/source-lines.ts'
 
 /** A remark that follows from the kind of an event. Each client words it in its own language. */
 export interface StoryNote {
-  readonly kind:
-    | StoryFaultKind
-    | 'back'
-    | 'restart'
-    | 'launch'
-    | 'drain'
-    | 'stop'
-    | 'took'
-    | 'queued'
-    | 'behind'
-    | 'sleep'
-    | 'timer'
-    | 'work'
-    | 'unanswered'
-    | 'late'
-    | 'arrives'
-    | 'interval'
-    | 'retry'
-    | 'overlap'
-    | 'redelivery'
-    | 'matched'
-    | 'undelivered'
-    | 'discarded'
-    | 'uncommitted'
-    | 'repeats'
-    | 'counted'
-    | 'threw'
-    | 'harm'
-    | 'end'
-    | 'missing'
+  readonly kind: (typeof storyNoteKinds)[number]
   /** A name, a number, or a formatted time. */
   readonly value: string
 }
@@ -48,6 +19,38 @@ export const storyFaultKinds = [
   'duplicate',
 ] as const
 export type StoryFaultKind = (typeof storyFaultKinds)[number]
+
+export const storyNoteKinds = [
+  ...storyFaultKinds,
+  'back',
+  'restart',
+  'launch',
+  'drain',
+  'stop',
+  'took',
+  'queued',
+  'behind',
+  'sleep',
+  'timer',
+  'work',
+  'unanswered',
+  'late',
+  'arrives',
+  'interval',
+  'retry',
+  'overlap',
+  'redelivery',
+  'matched',
+  'undelivered',
+  'discarded',
+  'uncommitted',
+  'repeats',
+  'counted',
+  'threw',
+  'harm',
+  'end',
+  'missing',
+] as const
 
 export interface StoryRow {
   readonly kind: 'request' | 'response' | 'message' | 'statement' | 'local' | 'fault' | 'harm'

@@ -9,5 +9,7 @@ import { createStore } from '../../create-store.ts'
 export const lockedVariantStore = createStore<{ variant: string | null }>({ variant: null })
 
 export function isCodeLocked(state: { contents: LabContents | null; variant: string }): boolean {
+  // An edit of a recording could not run.
+  if (state.contents?.replay?.canRun === false) return true
   return state.contents?.needsConsent === true || state.variant === lockedVariantStore.get().variant
 }

@@ -86,7 +86,7 @@ export async function openLab(address: LabUrlState, host?: AbortSignal): Promise
     variant: listLabVariants(workspace.contents).includes(requested) ? requested : fallbackVariant,
     file: getDefaultFile(),
   })
-  if (isEmbedded) return
+  if (isEmbedded || contents.replay) return
   updatePreferences({ lastLab: lab })
   getRpcClient().markProgress({ lab, progress: 'opened' }).catch(showError)
 }

@@ -9,3 +9,8 @@ export const replayVariantName = 'replay'
 export const replayCodeStore = createStore<{
   replayCode: { readonly lab: string; readonly base: string; readonly code: FileTextsByName } | null
 }>({ replayCode: null })
+
+/** The lab that only holds a recording cannot run, so Run shows the replay's new run instead. */
+export const recordedLabStore = createStore<{ showNewRun: (() => void) | undefined }>({
+  showNewRun: undefined,
+})

@@ -18,6 +18,8 @@ export type FileTextsByName = Readonly<Record<string, string>>
  * user's.
  */
 export function listLabVariants(contents: LabContents): string[] {
+  if (contents.replay)
+    return [contents.replay.variant, ...(contents.replay.canRun ? [userVariant] : [])]
   const others = Object.keys(contents.variants).filter((variant) => variant !== patternVariantName)
   others.sort((a, b) => Number(b === 'naive') - Number(a === 'naive') || (a < b ? -1 : 1))
   // The `pattern` of a challenge is only the starting point of the user's design.

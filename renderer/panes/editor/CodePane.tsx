@@ -5,7 +5,7 @@ import { Button } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { showNextVariant } from '../../base/store/displayed-code.ts'
+import { canShowFile, showNextVariant } from '../../base/store/displayed-code.ts'
 import { canEditCurrentFile, editFile } from '../../base/store/edit-code.ts'
 import { type LabState, labStore, type OpenLabState } from '../../base/store/lab.ts'
 import { isCodeLocked } from '../../base/store/locked-variant.ts'
@@ -72,6 +72,8 @@ function OpenCode(
   useEditorFollowsRun()
   useVariantRunComparison(state)
   const replaced = useStore(runSettingsStore, findReplacedService)
+  if (contents.replay && !canShowFile(state, state.file))
+    return <EmptyState>{t('replay.noCode')}</EmptyState>
   return (
     <>
       {hasFileTabs && <FileTabs state={state} contents={contents} />}
@@ -246,6 +248,7 @@ function showFootnoteForLine(source: string, line: number): void {
 }
 
 function getReadOnlyReason(definition: boolean, variant: string, file: string): string {
+  if (labStore.get().contents?.replay?.canRun === false) return t('replay.readOnly')
   if (isCodeLocked(labStore.get())) return t('consent.readOnly')
   if (definition) return t('editor.definitionReadOnly')
   const state = labStore.get()

@@ -11,6 +11,8 @@ const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 
 export function EmptyRunHint() {
   const isRunning = useRun(isInProgress)
   const isBackgroundRunActive = useStore(backgroundRunStore, (run) => run.isRunning)
+  const isRecording = useRun((run) => run.recording !== undefined)
+  if (isRecording) return <p>{t('replay.notRecorded')}</p>
   if (isBackgroundRunActive) return <p>{t('instrument.startingLessonRun')}</p>
   return (
     <p>

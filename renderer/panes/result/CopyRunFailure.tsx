@@ -7,9 +7,9 @@ import { findDraft } from '../../base/store/experiment-draft.ts'
 import { getRunOrigin } from '../../base/store/run-code.ts'
 import { findExerciseCode } from '../../base/store/workspaces.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { tellRunStory } from '../../workspace/current-run/tell-run-story.ts'
 import { CopyFailureButton } from '../story/CopyFailureButton.tsx'
 import type { CopiedFailure } from '../story/copy-failure.ts'
-import { tellRunStory } from '../story/RunStory.tsx'
 import type { RunFindings } from './use-run-findings.ts'
 
 /** Offers the failure of the displayed run as Markdown. `verdict` is that of an experiment. */

@@ -1,16 +1,12 @@
 /** Shows the story of a failed check of the displayed run. */
+
 import { useMemo } from 'react'
 import { type StoryWitness, toStoryWitness } from '../../../app/analysis/story/story-input.ts'
-import { tellStory } from '../../../app/analysis/story/tell-story.ts'
-import { usersService } from '../../../app/design/challenge/count-calls.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
-import type { Story } from '../../../app/model/protocol/story-types.ts'
 import type { SourceLocation } from '../../../app/model/trace/source-lines.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
-import { labStore } from '../../base/store/lab.ts'
-import { getVariantFileText } from '../../base/store/variant-files.ts'
-import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { listServicesInColorOrder } from '../../workspace/current-run/service-order.ts'
+import { tellRunStory } from '../../workspace/current-run/tell-run-story.ts'
 import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
 import { openInTrace } from '../../workspace/stepping/stepping-store.ts'
 import { StoryDrawing } from './StoryDrawing.tsx'
@@ -22,19 +18,6 @@ interface Props {
 export function CheckStory({ check, onShowCode }: Props & { check: CheckResult }) {
   const witness = useMemo(() => toStoryWitness(check), [check])
   return <RunStory witness={witness} onShowCode={onShowCode} />
-}
-
-export function tellRunStory(run: RunState, witness: StoryWitness): Story | null {
-  const { contents } = labStore.get()
-  const { reader: trace, shapes, changes, cover } = run
-  const { code = {}, variant, exercise } = run.runRequest!
-  const editable = contents?.summary.description?.exercises.find(({ id }) => id === exercise)
-  const readFile = (file: string) =>
-    code[file] ?? (contents ? getVariantFileText(contents, code, variant, file) : undefined)
-  const ownFiles = editable?.editable ?? Object.keys(code)
-  const client = contents?.challenge && usersService
-  const lastEvent = cover?.row
-  return tellStory({ trace, shapes, changes, readFile, ownFiles, client, lastEvent }, witness)
 }
 
 function RunStory({ witness, onShowCode }: Props & { witness: StoryWitness }) {

@@ -5,7 +5,6 @@ import { CodeToolbar } from '../../panes/editor/CodeToolbar.tsx'
 import { useOpenSqlCommand } from '../../panes/instruments/data/DataPane.tsx'
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
 import { RunTimeline } from '../../panes/instruments/timeline/Timeline.tsx'
-import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../../workspace/run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../../workspace/run-history/WhatIfMenu.tsx'
 import { CodeAndResult } from './CodeAndResult.tsx'
@@ -37,7 +36,6 @@ export function StackedSimulationView() {
           <Tool tool={tool} />
         )}
       </div>
-      <ReplayStatusBar />
       <PlaybackAndStatus />
       <WhatIfMenu />
       <MapFaultMenu />
@@ -57,7 +55,6 @@ export function TabbedSimulationView() {
       <SimulationToolbar />
       <RunProgressBar />
       <RunBranchBar />
-      <ReplayStatusBar />
       <RunTimeline />
       <PlaybackAndStatus />
       <div className="rest">

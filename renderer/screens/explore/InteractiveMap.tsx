@@ -30,7 +30,7 @@ function openMenu(event: MouseEvent | KeyboardEvent, target: MapFaultTarget | nu
 
 /** The system map, with a fault menu on every node and link. `tools` appear in its corner. */
 export function InteractiveMap({ tools }: { tools?: ReactNode }) {
-  const hasRun = useRun(({ rows }) => rows > 0)
+  const acceptsFaults = useRun(({ rows, recording }) => rows > 0 && !recording)
   const openCardMenu = (event: MouseEvent | KeyboardEvent) =>
     openMenu(event, findCardTarget(runStore.state.indexes, event.target as Element))
   return (
@@ -44,7 +44,7 @@ export function InteractiveMap({ tools }: { tools?: ReactNode }) {
     >
       <SystemMap Overlay={LinkHandles} />
       <div className="map-footer">
-        {hasRun && (
+        {acceptsFaults && (
           <span className="map-inject" data-picture="none">
             {/* A map with tools is in Explore, whose toolbar has this command. */}
             {!tools && (

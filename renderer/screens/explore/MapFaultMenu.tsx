@@ -3,6 +3,7 @@ import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import { ContextMenu, MenuHeading, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
+import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { getActiveDescription } from '../../base/store/workspaces.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
@@ -35,6 +36,10 @@ const menuStore = createStore<{ request: MenuRequest | null }>({ request: null }
 
 /** Opens the fault menu and pauses playback, so that the fault starts at the displayed time. */
 export function openMapFaultMenu(request: MenuRequest): void {
+  if (runStore.state.recording) {
+    showNotice(t('replay.noFaults'))
+    return
+  }
   runStore.pause()
   menuStore.set({ request })
 }

@@ -23,7 +23,6 @@ import {
 } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { useIsResultPanelOpen } from '../../workspace/current-run/result-panel-store.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
-import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../../workspace/run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../../workspace/run-history/WhatIfMenu.tsx'
 import { startNextRun } from '../../workspace/run-settings/start-and-stop-run.ts'
@@ -194,14 +193,11 @@ function useIsComparing(panes: SimulationPaneCount): boolean {
   return hasTwoRuns && (activeView === 'compare' || activeView === 'charts')
 }
 
-/** Shows the branches, the replay status, the timeline, and the playback controls. */
+/** Shows the branches, the timeline, and the playback controls. */
 function TimeSection({ showsTimeline }: { showsTimeline: boolean }) {
   return (
     <div className="time">
-      <div className="over-time">
-        <RunBranchBar />
-        <ReplayStatusBar />
-      </div>
+      <RunBranchBar />
       {showsTimeline && <RunTimeline />}
       <PlaybackAndStatus />
     </div>

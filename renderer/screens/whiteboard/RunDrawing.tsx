@@ -27,10 +27,12 @@ export function RunDrawing({ contents }: { contents: LabContents }) {
   const { indexes, series, runRequest, result, rows, reader, cursorRow, nowUs, phase } = useRun(
     (run) => run,
   )
+  const isRecording = useRun((run) => run.recording !== undefined)
   const chosen = useChosenFailure()
   const hasEnded = rows === reader.count
   const shown = useMemo(() => {
     if (!hasEnded || !result || runRequest?.lab !== contents.summary.id) return null
+    if (isRecording && series.length === 0) return null
     const design = analyzeCode(
       contents.challenge!.spec,
       getDesignFiles(contents, runRequest.code ?? {}),
@@ -42,7 +44,15 @@ export function RunDrawing({ contents }: { contents: LabContents }) {
       resolveSystem(design.system, design.spec),
     )
     return { design, run, graph: buildDesignGraph(design, run.calls) }
-  }, [contents, indexes, series, runRequest, result, hasEnded])
+  }, [contents, indexes, series, runRequest, result, hasEnded, isRecording])
+  if (shown === null && isRecording)
+    return chosen ? (
+      <div className="scroll story-pane">
+        <CheckStory check={chosen} />
+      </div>
+    ) : (
+      <EmptyState>{t('replay.notRecorded')}</EmptyState>
+    )
   if (shown === null)
     return (
       <EmptyState>

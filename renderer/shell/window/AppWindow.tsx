@@ -23,6 +23,7 @@ import { CustomizeLabButton, NewLabButton } from '../../workspace/custom-labs/Cu
 import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
 import { SystemDialogs } from '../../workspace/custom-labs/SystemDialogs.tsx'
+import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'
 import { SavedReplaysDialog } from '../../workspace/replay/SavedReplays.tsx'
 import { useDesktopCommands } from '../desktop/desktop-commands.ts'
 import { FindBar } from '../find/FindBar.tsx'
@@ -62,6 +63,7 @@ export function AppWindow() {
       <div className="app">
         <TopBar />
         <ConsentBar />
+        <ReplayStatusBar />
         <AnswerBar />
         <main className="app-body">
           {isHome ? (

@@ -13,8 +13,8 @@ import { LayoutTabs } from './LayoutTabs.tsx'
 export function LabNavigation() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => state.id ?? '')
-  // The design of a replay is not in the catalog.
-  const design = useStore(labStore, ({ contents }) => contents?.challenge?.spec.title)
+  // The design or the lab of a replay is not in the catalog.
+  const unlisted = useStore(labStore, ({ contents }) => contents?.summary.title)
   // The address names the exercise before the lab has loaded.
   const answered = useStore(areaStore, ({ hash }) => parseLabUrlHash(hash).exercise)
   const incident = useIncidents().find(({ lab, exercise }) => lab === id && exercise === answered)
@@ -23,7 +23,7 @@ export function LabNavigation() {
   const listed = getLabTitle(catalogue, id)
   return (
     <>
-      <LabMenu title={listed === id ? (design ?? id) : listed} />
+      <LabMenu title={listed === id ? (unlisted ?? id) : listed} />
       <LayoutTabs />
     </>
   )

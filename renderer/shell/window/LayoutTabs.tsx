@@ -15,6 +15,8 @@ const StagePicker = createLazyComponent(
 /** Returns the layouts that have something to show. A design challenge has its own layout. */
 export function listLabLayouts(contents: LabContents | null, active: LabLayoutId): LabLayoutId[] {
   if (contents === null || contents.challenge) return []
+  // The lab of a replay has no lesson.
+  if (contents.replay && active === 'explore') return []
   const isEmpty: Partial<Record<LabLayoutId, boolean>> = {
     solve: !contents.summary.description?.exercises.length,
     cards: contents.cards.length === 0,

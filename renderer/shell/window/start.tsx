@@ -46,10 +46,8 @@ import { runStore } from '../../workspace/current-run/run-store.ts'
 import { watchInputs } from '../../workspace/inputs/watch-inputs.ts'
 import { watchLiveRuns } from '../../workspace/live/live-store.ts'
 import { listenForFileDrops } from '../../workspace/replay/drag-and-drop.ts'
-import {
-  dismissReplayOnNavigation,
-  openReplay,
-} from '../../workspace/replay/replay-verification-store.ts'
+import { openReplay } from '../../workspace/replay/open-replay.ts'
+import { dismissReplayOnNavigation } from '../../workspace/replay/replay-status.ts'
 import { startCachingRuns } from '../../workspace/run-history/finished-runs.ts'
 import { autosaveLastRun, restoreLastRun } from '../../workspace/run-history/last-run.ts'
 import { saveRunToHistory } from '../../workspace/run-history/saved-runs.ts'

@@ -87,7 +87,8 @@ export function watchImportedCode(): () => void {
   const update = () => {
     const { id, contents } = labStore.get()
     if (consentStore.get().runRequest?.lab !== id) consentStore.set({ runRequest: null })
-    const lab = contents?.needsConsent ? contents.summary.id : null
+    // A replay makes its own request, and only for code that can run.
+    const lab = contents?.needsConsent && !contents.replay ? contents.summary.id : null
     if (lab === reviewed) return
     reviewed = lab
     consentStore.set({ labRequest: null })

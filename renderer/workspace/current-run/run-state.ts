@@ -1,5 +1,6 @@
 /** The state of the current run, and the pure functions that update it. */
 
+import type { RecordedOutcome } from '../../../app/analysis/replay/recording.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { LabView } from '../../../app/model/protocol/lab-views.ts'
 import type {
@@ -72,6 +73,8 @@ export interface RunState {
   /** The position of each message on its link. Available after the run ends. */
   readonly messages: LinkMessageIndex
   readonly problem: RunProblem | null
+  /** Set if the run was read from a replay file, so that no process has executed it. */
+  readonly recording?: Pick<RecordedOutcome, 'histories'> | undefined
   /** Set when the last request failed to start and the previous run is still displayed. */
   readonly refused: RunStartFailure | null
   /** The row that all panes show, or 0 before the first event. */
@@ -116,6 +119,7 @@ export type FinishedRun = Pick<
   | 'faults'
   | 'messages'
   | 'problem'
+  | 'recording'
 >
 
 export type RunStatePatch = { -readonly [Key in keyof RunState]?: RunState[Key] }
@@ -158,6 +162,7 @@ export function createEmptyRunState(): RunState {
     faults: [],
     messages: new LinkMessageIndex(indexes.trace, new Uint8Array(0)),
     problem: null,
+    recording: undefined,
     refused: null,
     cursorRow: 0,
     nowUs: 0,
@@ -201,9 +206,9 @@ export function restoreFinishedRun(displayed: FinishedRun, speed: number): RunSt
 /** Extracts the fields that are needed to display a run again. */
 export function toFinishedRun<Run extends FinishedRun>(state: Run): Pick<Run, keyof FinishedRun> {
   const { phase, run, spec, indexes, result, series, shapes, changes, problem } = state
-  const { faults, messages, views, stores } = state
+  const { faults, messages, views, stores, recording } = state
   const outputs = { series, shapes, changes, stores, views, faults, messages }
-  return { phase, run, spec, indexes, result, problem, ...outputs }
+  return { phase, run, spec, indexes, result, problem, recording, ...outputs }
 }
 
 /**

@@ -28,8 +28,9 @@ export const verdictIcons = {
   unevaluated: 'warning',
   threw: 'cross',
   unchecked: 'minus',
+  unrecorded: 'minus',
   passed: 'check',
-} as const satisfies Record<RunVerdict, string>
+} as const satisfies Record<RunVerdict | 'unrecorded', string>
 
 /** Counts the checks that were not evaluated and gives their reasons. Returns '' if all were. */
 export function describeUnevaluatedChecks(checks: readonly CheckResult[]): string {
@@ -39,12 +40,14 @@ export function describeUnevaluatedChecks(checks: readonly CheckResult[]): strin
   return [t('checks.unevaluated', { count: unevaluated.length }), ...reasons].join(' ')
 }
 
-export type RunStatus = RunVerdict | 'running' | 'covered' | 'refused'
+export type RunStatus = RunVerdict | 'running' | 'covered' | 'refused' | 'unrecorded'
 
 /** Returns the verdict on the last request, or the reason that there is none. */
-export function getRunStatus({ phase, cover, result, refused, reader }: RunState): RunStatus {
+export function getRunStatus(run: RunState): RunStatus {
+  const { phase, cover, result, refused, reader, recording } = run
   if (cover !== null) return cover.isRevealing ? 'running' : 'covered'
   if (phase === 'starting' || phase === 'running') return 'running'
   if (refused !== null || (phase === 'failed' && reader.count === 0)) return 'refused'
+  if (recording && result === null) return 'unrecorded'
   return result === null ? 'unchecked' : getRunVerdict(result)
 }

@@ -10,7 +10,7 @@ import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { runStore } from '../current-run/run-store.ts'
-import type { ReplayStatus } from './replay-verification-store.ts'
+import type { ReplayStatus } from './replay-status.ts'
 
 /** The number of rows to list before and after the first difference. */
 const rowsBefore = 5
@@ -53,7 +53,12 @@ export function DivergenceView(props: {
           />
         )}
         {actual && (
-          <TraceColumn title={t('replay.replayed')} trace={actual} event={event} marked={isExact} />
+          <TraceColumn
+            title={t('replay.newRunColumn')}
+            trace={actual}
+            event={event}
+            marked={isExact}
+          />
         )}
       </div>
       <div className="sides-foot">

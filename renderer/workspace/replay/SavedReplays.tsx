@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { missingFingerprint } from '../../../app/analysis/replay/replay-format.ts'
 import type { ApiResult } from '../../../app/contract/api.ts'
+import type { SavedReplaySummary } from '../../../app/contract/replays.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
@@ -10,7 +11,7 @@ import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
-import { openReplay, openReplayFile } from './replay-verification-store.ts'
+import { openReplay, openReplayFile } from './open-replay.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
 type SavedReplayList = ApiResult<'keptReplays'>
@@ -67,12 +68,26 @@ function ReplayList(props: {
   const { savedReplays: saved, read: reload, onClose } = props
   const labs = useStore(catalogueStore, ({ catalogue }) => catalogue?.labs ?? [])
   if (saved === null) return null
-  const getTitle = (id: string) => labs.find((lab) => lab.id === id)?.title ?? id
-  const describeRun = (id: string, variantId: string, scenario: string, isEdited: boolean) => {
-    const lab = labs.find((item) => item.id === id)
-    const variant = lab ? getVariantLabel(variantId, scenario, lab) : variantId
-    const title = lab?.description?.scenarios.find((item) => item.id === scenario)?.title
-    return `${isEdited ? t('replay.withEdits', { variant }) : variant} · ${title ?? scenario}`
+  const getTitle = ({ lab, titles }: SavedReplaySummary) =>
+    titles?.lab ?? labs.find(({ id }) => id === lab)?.title ?? lab
+  const describeRun = (replay: SavedReplaySummary): string => {
+    const { scenario, seed, faults, inputs } = replay
+    const lab = labs.find(({ id }) => id === replay.lab)
+    const variant = lab ? getVariantLabel(replay.variant, scenario, lab) : replay.variant
+    const current = lab?.description?.scenarios.find(({ id }) => id === scenario)
+    const parts = [
+      replay.edited ? t('replay.withEdits', { variant }) : variant,
+      replay.isLive ? t('replay.liveRun') : (replay.titles?.scenario ?? current?.title ?? scenario),
+      t('replay.seed', { seed }),
+      faults > 0 && t('replay.faults', { count: faults }),
+      inputs > 0 && t('replay.inputs', { count: inputs }),
+    ]
+    return parts.filter(Boolean).join(' · ')
+  }
+  const open = (replay: SavedReplaySummary): void => {
+    const { file, seed } = replay
+    onClose()
+    void openReplay({ file }, t('replay.labSeed', { lab: getTitle(replay), seed }))
   }
   const remove = async (file: string) => {
     try {
@@ -90,20 +105,11 @@ function ReplayList(props: {
     <>
       {saved.replays.length === 0 && <p className="dim">{t('replay.noPinnedRuns')}</p>}
       <ul className="kept-list">
-        {saved.replays.map(({ file, lab, variant, scenario, seed, ...replay }) => (
-          <li key={file}>
-            <button
-              type="button"
-              onClick={() => {
-                onClose()
-                void openReplay({ file }, t('replay.labSeed', { lab: getTitle(lab), seed }))
-              }}
-            >
-              <b className="cut">{getTitle(lab)}</b>
-              <span className="cut">
-                {describeRun(lab, variant, scenario, replay.edited)} · {t('replay.seed', { seed })}
-                {replay.faults > 0 && ` · ${t('replay.faults', { count: replay.faults })}`}
-              </span>
+        {saved.replays.map((replay) => (
+          <li key={replay.file}>
+            <button type="button" onClick={() => open(replay)}>
+              <b className="cut">{getTitle(replay)}</b>
+              <span className="cut">{describeRun(replay)}</span>
               <small className="dim num">
                 {[
                   ...(replay.fingerprint === missingFingerprint
@@ -119,8 +125,8 @@ function ReplayList(props: {
             <IconButton
               icon="cross"
               size={12}
-              label={t('replay.removePinnedRun', { lab: getTitle(lab), seed })}
-              onClick={() => void remove(file)}
+              label={t('replay.removePinnedRun', { lab: getTitle(replay), seed: replay.seed })}
+              onClick={() => void remove(replay.file)}
             />
           </li>
         ))}

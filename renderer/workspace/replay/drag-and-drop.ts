@@ -3,7 +3,7 @@ import { wrapBrowserFile } from '../../base/controls/chosen-file.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { openDroppedNotes } from '../notes/open-notes.ts'
-import { openReplayFile } from './replay-verification-store.ts'
+import { openReplayFile } from './open-replay.ts'
 
 const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
 

@@ -1,6 +1,6 @@
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
-import { openReplayFile } from './replay-verification-store.ts'
+import { openReplayFile } from './open-replay.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
 /** Registers the commands that save the displayed run. */

@@ -22,9 +22,9 @@ export function openWhatIfMenu(at: { x: number; y: number }): void {
   whatIfMenuStore.set({ at })
 }
 
-/** Other runs, such as the demo on the home page, are not stored, and Solve has no such menu. */
+/** Recordings and the demo on the home page are not stored, and Solve has no such menu. */
 export const offersWhatIf = (store: RunStore): boolean =>
-  store === runStore && labLayoutStore.get().layout !== 'solve'
+  store === runStore && !store.state.recording && labLayoutStore.get().layout !== 'solve'
 
 /** Returns a handler that opens the what-if menu at the pointer. */
 export function createWhatIfMenuHandler(store: RunStore): (event: MouseEvent<HTMLElement>) => void {

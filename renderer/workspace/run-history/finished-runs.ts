@@ -139,8 +139,8 @@ export class FinishedRunCache {
    * null.
    */
   #sync(): RunRecord | null {
-    const { phase, spec, result } = this.#runs.state
-    if (phase === 'idle' || phase === 'starting' || phase === 'running') {
+    const { phase, spec, result, recording } = this.#runs.state
+    if (recording || phase === 'idle' || phase === 'starting' || phase === 'running') {
       if (this.state.displayedId !== null) this.store.set({ displayedId: null })
       return null
     }

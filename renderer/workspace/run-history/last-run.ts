@@ -94,6 +94,8 @@ export function autosaveLastRun(): void {
       return
     }
     const [settings, run] = [runSettingsStore.get(), runStore.state]
+    // The next session has neither the recording nor the lab of a replay.
+    if (run.recording || lab.contents.replay) return
     const { isLeading } = lessonFollowModeStore.get()
     // A lab that was handed back to its lesson, or that still hides an answer, restarts the lesson.
     if (isLeading ? hasUserLed : run.cover !== null) pendingSave = () => saveState(id, null)

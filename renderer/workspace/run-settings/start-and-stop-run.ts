@@ -6,7 +6,11 @@ import { setComparedVariant, showLabFile, showVariant } from '../../base/store/d
 import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { findOpenLabScenario, isLabOpen, labStore } from '../../base/store/lab.ts'
-import { replayCodeStore, replayVariantName } from '../../base/store/replay-code.ts'
+import {
+  recordedLabStore,
+  replayCodeStore,
+  replayVariantName,
+} from '../../base/store/replay-code.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunCode } from '../../base/store/run-code.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -78,6 +82,11 @@ export function setBeforeRunHandler(handler: () => boolean): () => void {
 /** Runs the displayed code with the current settings. Returns null if no run was requested. */
 export function startNextRun(): RunHandle | null {
   if (beforeRun?.() === false) return null
+  const { showNewRun } = recordedLabStore.get()
+  if (showNewRun && labStore.get().contents?.replay?.canRun === false) {
+    showNewRun()
+    return null
+  }
   const params = isRunLive(runStore.state) ? getLiveRunRequest() : getNextRunRequest()
   if (!params) {
     const { summary } = labStore.get().contents ?? {}

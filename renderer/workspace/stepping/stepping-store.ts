@@ -88,14 +88,15 @@ async function record(fromRow?: number): Promise<void> {
 
 function syncWithRun(): void {
   const { reader, result, rows, isWaiting, cursorRow, playing, spec, filter } = runStore.state
+  const hasEnded = result !== null || runStore.state.recording !== undefined
   // The playhead can be moved elsewhere before the recording arrives.
   if (wanted !== null && result !== null && !isWaiting && rows >= reader.count)
     if (cursorRow !== Math.min(wanted.event, rows)) wanted = null
-  if (requested !== null && (requested.trace !== reader || result === null)) {
+  if (requested !== null && (requested.trace !== reader || !hasEnded)) {
     requested = null
     steppingStore.set(idle)
   }
-  if (userCount === 0 || isWaiting || result === null || rows === 0) return
+  if (userCount === 0 || isWaiting || !hasEnded || rows === 0) return
   if (requested === null) void record()
   const { recording, route } = steppingStore.get()
   if (recording === null || rows < reader.count) return

@@ -7,7 +7,7 @@ export function parseCompareFileArgs(
   if (a === undefined || b === undefined || extra !== undefined) {
     return 'compare requires exactly two replay files. Usage: compare A.orrery B.orrery'
   }
-  const flag = flags.find((name) => name !== 'json' && name !== 'lab')
+  const flag = flags.find((name) => !['json', 'lab', 'approve-code'].includes(name))
   if (flag !== undefined)
     return `--${flag} cannot be used with replay files, because each file defines its own run.`
   return [a, b]

@@ -40,6 +40,7 @@ const requireRaceTestsFlag = {
   help: 'Exit with code 4 if races between transactions could not be tested.',
 }
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
+const approveCodeFlag = { help: 'Run the code in a replay file without asking.' }
 
 /** The flags of each command, in the order of the usage text. */
 export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
@@ -99,9 +100,10 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
       help: 'Set a parameter in the second run (repeatable).',
     },
     lab: replayLabFlag,
+    'approve-code': approveCodeFlag,
     json: jsonFlag,
   },
-  replay: { lab: replayLabFlag, json: jsonFlag },
+  replay: { lab: replayLabFlag, 'approve-code': approveCodeFlag, json: jsonFlag },
   sql: {
     ...runFlags,
     service: { value: 'NAME', help: 'Query only the tables of this service.' },

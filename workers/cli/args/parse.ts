@@ -65,6 +65,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     return { command: known, folder, json: has('json'), ...(template && { template }) }
   }
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
+  const approval = has('approve-code') ? ({ approveCode: true } as const) : {}
   const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
   const races = has('require-race-tests') ? ({ requireRaceTests: true } as const) : {}
   if (known === 'note' && has('pair')) {
@@ -106,13 +107,14 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     if (file === undefined) throw new UsageError('Missing file name. Use replay FILE.orrery.')
     if (extra !== undefined)
       throw new UsageError(`Unexpected argument "${extra}". replay takes one file.`)
-    return { command: 'replay', file, ...replayLab, json: has('json') }
+    return { command: 'replay', file, ...replayLab, ...approval, json: has('json') }
   }
   if (known === 'compare' && positionals.some((arg) => arg.endsWith('.orrery'))) {
     const files = parseCompareFileArgs(positionals, [...flagValues.keys()])
     if (typeof files === 'string') throw new UsageError(files)
-    return { command: 'compare', files, ...replayLab, json: has('json') }
+    return { command: 'compare', files, ...replayLab, ...approval, json: has('json') }
   }
+  if (has('approve-code')) throw new UsageError('--approve-code applies only to replay files.')
   if (has('lab')) {
     throw new UsageError(
       '--lab applies only to replay files. To compare two runs of a lab in a folder, use compare DIR.',

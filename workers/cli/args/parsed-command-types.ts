@@ -83,8 +83,9 @@ export type CliRequest =
       readonly command: 'replay'
       /** The path of a replay file. */
       readonly file: string
-      /** The folder of the lab, if it is not a shipped lab. */
+      /** The folder whose current code replaces that of the file. */
       readonly lab?: string
+      readonly approveCode?: true
       readonly json: boolean
     }
   | {
@@ -129,8 +130,9 @@ export type CliRequest =
       readonly command: 'compare'
       /** Two replay files, whose runs are repeated. */
       readonly files: readonly [a: string, b: string]
-      /** The folder of the lab, if it is not a shipped lab. */
+      /** The folder whose current code replaces that of the files. */
       readonly lab?: string
+      readonly approveCode?: true
       readonly json: boolean
     }
   | {

@@ -143,7 +143,7 @@ Exit codes:
   0  The command completed, even if a check failed (unless you use --fail-on-violation).
   1  The code did not compile, the run aborted, a replay diverged, a query failed, or a lesson
      has an error.
-  2  The arguments are invalid.
+  2  The arguments are invalid, or the code in a replay was not approved.
   3  With --fail-on-violation, a check failed. With verify, there are findings.
   4  With --fail-on-violation or --require-race-tests, the result is inconclusive.
 `

@@ -62,9 +62,10 @@ export async function executeRunCommand(
   if (save !== undefined) assertWritableFile(save, '--save')
   const prepared = await resolveCliRun(context, request.run, exercise)
   // Only the table history contains values in the Postgres text format, which the CSV files use.
+  // A replay also records that history.
   const planned = {
     ...prepared.spec,
-    ...(csv === undefined ? {} : { history: true }),
+    ...((csv ?? save) === undefined ? {} : { history: true }),
     ...(exercise !== undefined && { exercise: requireExercise(prepared.description, exercise).id }),
   }
   const watcher = request.output === 'watch' ? new LiveTracePrinter(terminal) : null
@@ -120,7 +121,7 @@ export async function executeRunCommand(
   }
   if (save !== undefined) {
     warnAboutCredentials(terminal, save, spec)
-    const line = await saveReplayFile(save, spec, trace, done)
+    const line = await saveReplayFile(context, save, { spec, trace, done })
     if (isTextOutput) await terminal.print(line)
     else terminal.printError(line)
   }

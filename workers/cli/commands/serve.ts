@@ -61,7 +61,7 @@ export async function executeServeCommand(
   const { terminal, supervisor } = context
   if (save !== undefined) assertWritableFile(save, '--save')
   const { spec, title } = await resolveCliRun(context, run)
-  const file = save === undefined ? undefined : openLiveRunFile(context, save, spec.lab.id)
+  const file = save === undefined ? undefined : await openLiveRunFile(context, save, spec.lab)
   const trace = new TraceReader()
   const endProgress = terminal.progress(() => `Starting ${spec.lab.id} …`, 'never')
   let keyboard: ReturnType<typeof createInterface> | undefined

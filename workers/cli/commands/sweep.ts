@@ -84,7 +84,7 @@ export async function executeSweepCommand(
   if (file !== undefined)
     terminal.printError(
       failure
-        ? await saveReplayFile(file, failure.spec, failure.run.trace, failure.run.done)
+        ? await saveReplayFile(context, file, { ...failure.run, spec: failure.spec })
         : `${file} was not written because no check failed.`,
     )
   return reportSweepOutcome(terminal, spec, result, code, request)
@@ -115,8 +115,8 @@ async function repeatSmallestFailure(
   if (found === null) return null
   const faults = [...(base.faults ?? []), ...found.faults]
   const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
-  const spec = { ...base, ...scenarioFaults, seed: found.seed, faults }
-  const run = await runWithProgress(context, { ...spec, history: true }, true)
+  const spec = { ...base, ...scenarioFaults, seed: found.seed, faults, history: true }
+  const run = await runWithProgress(context, spec, true)
   const check = run.done.result.checks
     .filter(isCheckViolated)
     .find(({ name }) => name === found.check)

@@ -11,6 +11,7 @@ import {
   type MetricTotal,
   type RunDoneReport,
   type RunProblem,
+  type RunResult,
   type RunSpec,
 } from '../../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
@@ -99,7 +100,7 @@ export function formatTraceSection(
 export function formatChecksSection(
   terminal: Terminal,
   trace: TraceReader,
-  done: RunDoneReport,
+  done: { readonly result: Pick<RunResult, 'checks'> },
 ): string[] {
   const { checks } = done.result
   if (checks.length === 0) return []

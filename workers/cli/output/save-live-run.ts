@@ -1,12 +1,13 @@
 /** Implements `serve --save`. */
 import { existsSync } from 'node:fs'
-import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
+import type { Replay } from '../../../app/analysis/replay/replay-format.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { createRecordingName, RecordingFile, writePrivateFile } from '../../live/recording-file.ts'
 import { RecordingSaver } from '../../live/recording-saver.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { warnAboutCredentials } from './input-report.ts'
-import { addRowsIfTheyFit, formatSavedReplay } from './save-replay.ts'
+import { describeSavedLab, formatSavedReplay } from './save-replay.ts'
 
 export interface LiveRunFile {
   noteGrowth(read: () => RunSpec): void
@@ -14,27 +15,30 @@ export interface LiveRunFile {
   finish(recorded: RunSpec, done: RunDoneReport, trace: TraceReader): Promise<boolean>
 }
 
-export function openLiveRunFile(
-  { terminal, supervisor }: CliCommandContext,
+export async function openLiveRunFile(
+  context: CliCommandContext,
   file: string,
-  lab: string,
-): LiveRunFile {
+  lab: LabFiles,
+): Promise<LiveRunFile> {
+  const { terminal, supervisor } = context
   const hasReplaced = existsSync(file)
+  let latest: Replay | undefined
   const saver = new RecordingSaver({
-    file: new RecordingFile(createRecordingName(lab), (text) => writePrivateFile(file, text)),
-    beforeSave: (recorded) => warnAboutCredentials(terminal, file, recorded),
+    file: new RecordingFile(createRecordingName(lab.id), (text) => writePrivateFile(file, text)),
+    lab: await describeSavedLab(context, lab),
+    beforeSave(recorded, replay) {
+      latest = replay
+      warnAboutCredentials(terminal, file, recorded)
+    },
     onProblem: (message) => terminal.printError(message),
   })
   return {
     noteGrowth: (read) => saver.noteGrowth(read),
     async finish(recorded, done, trace) {
-      let hasRows = false
-      const { problem } = await saver.finish(supervisor, recorded, done, async (replay) => {
-        const complete = await addRowsIfTheyFit(replay, trace)
-        hasRows = complete.rows.length > 0
-        return complete
-      })
-      terminal.printError(problem ?? formatSavedReplay(file, recorded, { hasRows, hasReplaced }))
+      const { problem } = await saver.finish(supervisor, recorded, done, trace)
+      terminal.printError(
+        problem ?? formatSavedReplay(file, recorded, { replay: latest!, hasReplaced }),
+      )
       return problem === undefined
     },
   }

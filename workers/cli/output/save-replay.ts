@@ -1,44 +1,70 @@
+import { createReplay, type Replay } from '../../../app/analysis/replay/replay-format.ts'
 import {
-  createReplay,
-  type Replay,
-  serializeReplay,
-} from '../../../app/analysis/replay/replay-format.ts'
-import { encodeReplayRows } from '../../../app/analysis/replay/rows-codec.ts'
-import { maxReplayCharacters } from '../../../app/model/protocol/input-limits.ts'
-import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
+  addLab,
+  recordFinishedRun,
+  type SavedLab,
+  type WrittenReplay,
+  writeReplay,
+} from '../../../app/analysis/replay/write-replay.ts'
+import { parseNote } from '../../../app/model/lab/parse-note.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { version as appVersion } from '../../../package.json' with { type: 'json' }
+import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import { formatReplayCommand } from './run-report.ts'
 import { writeFileFromChunks } from './write-file.ts'
 
-/** Adds the events to a replay, if the trace is complete and the file can hold it. */
-export async function addRowsIfTheyFit(replay: Replay, trace: TraceReader): Promise<Replay> {
-  if (trace.count !== replay.events) return replay
-  const withRows = { ...replay, rows: await encodeReplayRows(trace) }
-  return serializeReplay(withRows).length > maxReplayCharacters ? replay : withRows
+export interface FinishedCliRun {
+  readonly spec: RunSpec
+  readonly trace: TraceReader
+  readonly done: RunDoneReport
+}
+
+export async function describeSavedLab(
+  { supervisor }: CliCommandContext,
+  lab: LabFiles,
+): Promise<SavedLab> {
+  const { lab: description, error } = await supervisor.describe(lab)
+  if (description === null) throw new InvalidLabError(error!, lab)
+  const note = parseNote(lab.files['note.md'] ?? '')
+  const title = note.ok ? note.value.title : lab.id
+  return { id: lab.id, title, description, kind: lab.folder === undefined ? 'shipped' : 'custom' }
+}
+
+/** Returns the replay file of a run, or the reason why there is none. */
+export async function writeRunAsReplay(
+  context: CliCommandContext,
+  { spec, trace, done }: FinishedCliRun,
+): Promise<WrittenReplay | string> {
+  const created = createReplay(spec, { ...done.result, batches: done.batches })
+  if (typeof created === 'string') return created
+  const replay = addLab(created, spec, await describeSavedLab(context, spec.lab))
+  return writeReplay({ ...replay, ...(await recordFinishedRun(spec, trace, done)), appVersion })
 }
 
 export function formatSavedReplay(
   file: string,
   { lab }: RunSpec,
-  { hasRows, hasReplaced }: { readonly hasRows: boolean; readonly hasReplaced: boolean },
+  { replay, hasReplaced }: { readonly replay: Replay; readonly hasReplaced: boolean },
 ): string {
-  const what = hasRows ? 'events included' : 'events omitted because the trace is too large'
-  const saved = `saved        ${file} (${what}${hasReplaced ? '; replaced the existing file' : ''})`
+  const notes = [
+    replay.rows.length > 0 ? 'events included' : 'events omitted because the trace is too large',
+    ...(replay.files === undefined ? ['code omitted because the lab is too large'] : []),
+    ...(hasReplaced ? ['replaced the existing file'] : []),
+  ]
+  const saved = `saved        ${file} (${notes.join('; ')})`
   if (lab.folder === undefined) return saved
   return `${saved}\nreplay       ${formatReplayCommand(file, lab)}`
 }
 
-/** Saves a run as a replay file, including its rows if they fit. Returns a status message. */
+/** Saves a run as a replay file. Returns a status message. */
 export async function saveReplayFile(
+  context: CliCommandContext,
   file: string,
-  spec: RunSpec,
-  trace: TraceReader,
-  { result, batches }: RunDoneReport,
+  run: FinishedCliRun,
 ): Promise<string> {
-  const created = createReplay(spec, { ...result, batches })
-  if (typeof created === 'string') return `${file} was not written: ${created}`
-  const replay = await addRowsIfTheyFit({ ...created, appVersion }, trace)
-  const hasReplaced = await writeFileFromChunks(file, [serializeReplay(replay)])
-  return formatSavedReplay(file, spec, { hasRows: replay.rows.length > 0, hasReplaced })
+  const written = await writeRunAsReplay(context, run)
+  if (typeof written === 'string') return `${file} was not written: ${written}`
+  const hasReplaced = await writeFileFromChunks(file, [written.text])
+  return formatSavedReplay(file, run.spec, { replay: written.replay, hasReplaced })
 }

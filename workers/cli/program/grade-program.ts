@@ -72,7 +72,7 @@ export async function executeProgramExercise(
     })
   } finally {
     endProgress()
-    await resultFile?.finish(graded)
+    await resultFile?.finish(context, graded)
   }
   if (graded === null) {
     terminal.printError('Grading was stopped.')
@@ -83,7 +83,7 @@ export async function executeProgramExercise(
   else await terminal.print(...formatProgramReport(terminal, subject, report, answer))
   if (save !== undefined && run !== undefined) {
     warnAboutCredentials(terminal, save, run.spec)
-    terminal.printError(await saveReplayFile(save, run.spec, run.trace, run.done))
+    terminal.printError(await saveReplayFile(context, save, run))
   }
   return failOnViolation ? reportVerdict(terminal, toExitReasons(report.verdict)) : 0
 }

@@ -1,16 +1,16 @@
 /** Implements `exercise --result`, from which the window reads the progress and the verdict. */
+
 import { existsSync, readFileSync } from 'node:fs'
-import { createReplay, serializeReplay } from '../../../app/analysis/replay/replay-format.ts'
 import {
   type ProgramResultFile,
   programResultFormat,
   progressIntervalMs,
 } from '../../../app/content/starters/program-result-file.ts'
-import { version as appVersion } from '../../../package.json' with { type: 'json' }
 import { UsageError } from '../args/usage-error.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
-import { addRowsIfTheyFit } from '../output/save-replay.ts'
+import { writeRunAsReplay } from '../output/save-replay.ts'
 import { assertWritableFile, writeFileFromChunks } from '../output/write-file.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import type { GradedProgram } from './create-program-report.ts'
 
 type Content = Pick<ProgramResultFile, 'progress' | 'report' | 'replay'>
@@ -41,9 +41,9 @@ export class ResultFileWriter {
   }
 
   /** Without a result, the file says that grading was interrupted. */
-  async finish(graded: GradedProgram | null): Promise<void> {
+  async finish(context: CliCommandContext, graded: GradedProgram | null): Promise<void> {
     clearInterval(this.#timer)
-    const content = graded && { report: graded.report, replay: await formatReplay(graded) }
+    const content = graded && { report: graded.report, replay: await formatReplay(context, graded) }
     await this.#write(content ?? {})
   }
 
@@ -68,9 +68,11 @@ export class ResultFileWriter {
   }
 }
 
-async function formatReplay({ run }: GradedProgram): Promise<string | undefined> {
+async function formatReplay(
+  context: CliCommandContext,
+  { run }: GradedProgram,
+): Promise<string | undefined> {
   if (run === undefined) return undefined
-  const created = createReplay(run.spec, { ...run.done.result, batches: run.done.batches })
-  if (typeof created === 'string') return undefined
-  return serializeReplay(await addRowsIfTheyFit({ ...created, appVersion }, run.trace))
+  const written = await writeRunAsReplay(context, run)
+  return typeof written === 'string' ? undefined : written.text
 }

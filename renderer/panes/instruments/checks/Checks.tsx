@@ -25,6 +25,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
   const phase = useRun((run) => run.phase)
   const problem = useRun((run) => run.problem)
   const spec = useRun((run) => run.spec)
+  const isRecording = useRun((run) => run.recording !== undefined)
   const remedy = useRun((run) => (run.refused?.problem ?? run.problem)?.remedy)
   if (remedy === 'install-postgres') return <InstallPostgres />
   if (result === null) {
@@ -35,7 +36,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
             <CodeText text={problem.message} />
           </p>
         ) : (
-          <p>{t('checks.empty')}</p>
+          <p>{isRecording ? t('checks.runStatus', { state: 'unrecorded' }) : t('checks.empty')}</p>
         )}
         {phase === 'idle' && (
           <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
@@ -71,7 +72,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
           />
         ))}
       </ul>
-      {spec && !isRealTimeHost(result.host) && <CrossRunChecks request={spec} />}
+      {spec && !isRecording && !isRealTimeHost(result.host) && <CrossRunChecks request={spec} />}
       <CheckKindLegend checks={result.checks} />
       {result.checks.length === 0 && !problem && <EmptyState>{t('checks.noChecks')}</EmptyState>}
     </section>
@@ -109,6 +110,8 @@ function CheckItem({
 }) {
   const store = useRunStore()
   const rows = useRun((run) => run.rows)
+  // A card links to a run, which must be repeatable.
+  const canMakeCard = useRun((run) => run.recording === undefined)
   const { label: description, link } = describeCheckOutcome(check, events)
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
@@ -125,7 +128,7 @@ function CheckItem({
         </b>
         <p>
           {t('checks.kind', { kind: check.kind })} · <CodeText text={description} />
-          {link && (
+          {link && rows > 0 && (
             <>
               {' '}
               <button
@@ -147,6 +150,10 @@ function CheckItem({
               <button type="button" className="link" onClick={() => showFailure(check.name)}>
                 {t('checks.showHistory')}
               </button>
+            </>
+          )}
+          {isCheckViolated(check) && canMakeCard && (
+            <>
               {' · '}
               <button type="button" className="link" onClick={() => onMakeCard(check)}>
                 {t('checks.createCard')}

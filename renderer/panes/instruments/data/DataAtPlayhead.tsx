@@ -23,7 +23,7 @@ export function DataAtPlayhead() {
   const cursorRow = useRun((run) => run.cursorRow)
   const reader = useRun((run) => run.reader)
   const phase = useRun((run) => run.phase)
-  const isRecording = useRun((run) => run.phase === 'done' && run.run === null)
+  const isRecording = useRun((run) => run.recording !== undefined)
   const stores = parseStoreHistory(useRun((run) => run.stores))
   const selection = useStore(panesStore, (state) => state.selectedData)
   const pane = useRef<HTMLElement>(null)
@@ -40,7 +40,7 @@ export function DataAtPlayhead() {
   if (shown.length === 0 && isEmpty) {
     return (
       <EmptyState>
-        <p>{stores ? t('tables.noData') : t('consent.noTables')}</p>
+        <p>{stores ? t('tables.noData') : t('replay.noTables')}</p>
       </EmptyState>
     )
   }
