@@ -51,7 +51,7 @@ test.each([
   ['{"a": 1, "a": 2}', 'line 1, column 10: the key “a” is repeated'],
   ['{} {}', 'line 1, column 4: expected the end of the file'],
   ['['.repeat(100_000), 'nested more than 100 levels deep'],
-  [Buffer.from('{"a": "Köln"}', 'latin1'), 'line 1, column 9: the text is not valid UTF-8'],
+  [Buffer.from('{"a": "Köln"}', 'latin1'), 'This file is not valid UTF-8. Line 1'],
   [Buffer.from('{}', 'utf16le'), 'UTF-16 without a byte order mark. Save the file as UTF-8.'],
   ['null', 'not an Orrery data export'],
   ['{"orrery": 1, "lab": "retry"}', 'not an Orrery data export'],

@@ -104,6 +104,7 @@ function parse(bytes: Buffer): JsonValue {
   try {
     return parseStrictJson(toUtf8(bytes))
   } catch (error) {
+    if (error instanceof TextEncodingError) throw createOrreryError('invalid', error.message)
     if (!(error instanceof JsonSyntaxError)) throw error
     const problem = `This file is not valid JSON at line ${error.line}, column ${error.column}`
     throw createOrreryError(
@@ -119,8 +120,7 @@ function toUtf8(bytes: Buffer): Buffer {
     return bytes.toString('utf8', 0, 3) === '\uFEFF' ? bytes.subarray(3) : bytes
   }
   const text = decodeTextFile(bytes)
-  if (text === null)
-    throw createOrreryError('invalid', new TextEncodingError('This file', bytes).message)
+  if (text === null) throw new TextEncodingError('This file', bytes)
   return Buffer.from(text)
 }
 

@@ -4,6 +4,7 @@
  * Streaming libraries are far slower on escaped text, lose U+FEFF, or ignore duplicate keys too.
  */
 import { isUtf8 } from 'node:buffer'
+import { TextEncodingError } from '../../app/analysis/formats/decode-text.ts'
 
 /** Objects are maps, so they keep the order of their keys and can have any key. */
 export type JsonValue = null | boolean | number | string | JsonValue[] | Map<string, JsonValue>
@@ -36,7 +37,10 @@ const maxDepth = 100
 const literal = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/
 const escapeSequence = /^\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/
 
-/** Parses UTF-8 bytes without a byte order mark, or throws a {@link JsonSyntaxError}. */
+/**
+ * Parses UTF-8 bytes without a byte order mark. Throws a {@link JsonSyntaxError} or a
+ * {@link TextEncodingError}.
+ */
 export function parseStrictJson(bytes: Buffer): JsonValue {
   return new Parser(bytes).parseDocument()
 }
@@ -102,9 +106,7 @@ class Parser {
     }
     this.#offset = end + 1
     const token = bytes.subarray(start, end + 1)
-    if (!isUtf8(token)) {
-      throw this.#error('the text is not valid UTF-8', start + findInvalidUtf8(token))
-    }
+    if (!isUtf8(token)) throw new TextEncodingError('This file', bytes)
     try {
       return JSON.parse(token.toString()) as string
     } catch {
@@ -145,10 +147,4 @@ class Parser {
   #error(message: string, offset = this.#offset): JsonSyntaxError {
     return new JsonSyntaxError(message, this.#bytes, offset)
   }
-}
-
-/** Decoding replaces invalid bytes, so the first difference after encoding again is one of them. */
-function findInvalidUtf8(bytes: Buffer): number {
-  const replaced = Buffer.from(bytes.toString())
-  return bytes.findIndex((byte, at) => byte !== replaced[at])
 }
