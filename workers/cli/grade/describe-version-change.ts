@@ -2,9 +2,10 @@ import { simulationVersion } from '../../../app/analysis/replay/replay-format.ts
 import { hasCurrentRules } from '../../../app/design/challenge/challenge-revision.ts'
 import type { HandInFile } from './read-hand-ins.ts'
 
-/** The releases that recorded no version all report 0.1.0. */
-export const formatVersionAdvice = ({ handIn }: HandInFile): string =>
-  `Grade it with Orrery ${handIn.appVersion ?? '0.1.0'}, which saved it.`
+export const formatVersionAdvice = ({ handIn: { appVersion } }: HandInFile): string =>
+  appVersion === undefined
+    ? 'Grade it with the student’s version of Orrery, which is earlier than 0.6.0.'
+    : `Grade it with Orrery ${appVersion}, which saved it.`
 
 /**
  * Explains why a failure may not be the student's fault. The result is empty if the file was
