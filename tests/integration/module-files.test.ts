@@ -48,9 +48,9 @@ handle('go', (n: number) => n * factor)`,
 test('a run with --code saves its modules in a replay that is reproduced', async () => {
   const folder = createTestFolder('orrery-modules-')
   mkdirSync(path.join(folder, 'lib'))
-  const service = `import { handle } from 'orrery'
+  const service = `import { createServer } from 'node:http'
 import { reserve } from './lib/stock.ts'
-handle('reserve', reserve)`
+createServer((_, response) => response.end(JSON.stringify(reserve()))).listen(process.env.PORT)`
   writeFileSync(path.join(folder, 'inventory.ts'), service)
   writeFileSync(path.join(folder, 'lib/stock.ts'), "export const reserve = () => 'reserved'")
   const file = path.join(folder, 'run.orrery')

@@ -187,7 +187,7 @@ describe.each<[string, () => Promise<void>, string]>([
   test('is the same on a card', async () => {
     runStore.show(first, 0)
     draftCardFromFailure()
-    const { event, check, checkId, ...schedule } = flashcardStore.get().draft!.run!
+    const { event, check, checkId, fingerprint: _, ...schedule } = flashcardStore.get().draft!.run!
     const card = {
       ...schedule,
       ...splitFaultList(schedule.faults),

@@ -43,6 +43,8 @@ export async function showReplaySettings(
   runSettingsStore.set({ scenario, seed, knobs, faults, openedInputs, withoutScenarioFaults })
   showLabLayout('explore')
   showWindowView('run')
+  // The lab of a replay has no lesson.
+  if (contents.replay) panesStore.set({ showsAllPanes: true })
   // Otherwise the lesson would replace the replay with its own run.
   exitLessonFollowMode()
   return true
