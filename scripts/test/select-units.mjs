@@ -9,7 +9,7 @@ import { getLabPath } from './test-steps.mjs'
  * @typedef {TestUnit & { reason: string }} PlannedUnit
  */
 
-const requiredPattern = /^tests\/compatibility\/release-|^(tests|main)\/.*consent/
+const requiredPattern = /^tests\/compatibility\/|^(tests|main)\/.*consent/
 const testFilePattern = /\.(test|spec)\.tsx?$/
 /** A turn is short enough for the rotation's share of `.ci/run` on two cores. */
 const turnSeconds = 300

@@ -62,7 +62,7 @@ test('CI begins with released data and consent, and many changed labs displace n
   const names = listNames(started)
   const required = listNames(started.filter(({ reason }) => reason === 'required'))
   expect(required).toContain('tests/e2e/consent.spec.ts')
-  expect(required.some((name) => name.startsWith('tests/compatibility/release-'))).toBe(true)
+  expect(required).toContain('tests/compatibility/hand-ins.test.ts')
   expect(names[required.length]).toBe('sharding')
   expect(new Set(names).size).toBe(names.length)
 })

@@ -13,7 +13,7 @@ export interface ChallengeSpec {
   readonly callCpuMs?: Readonly<Record<string, number>>
   /** The API methods whose response confirms a write. Crashes are aimed at their responses. */
   readonly confirmingMethods: readonly string[]
-  /** The judge derives its probes from these. Earlier platform versions have none. */
+  /** The judge derives its probes from these. */
   readonly promises?: readonly ChallengePromise[]
   readonly questions: readonly { readonly question: string; readonly answer: string }[]
   /** The ID of the lab that teaches the remedy, by the ID of an invariant. */

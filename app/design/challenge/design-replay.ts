@@ -1,5 +1,4 @@
 /** A replay of a design names the lab of the starting design, and has the design as its code. */
-import { labHasChanged, type Replay } from '../../analysis/replay/replay-format.ts'
 import type { LabFiles } from '../../model/protocol/run-types.ts'
 import { assembleDesignLab, prepareDesign } from './assemble-lab.ts'
 import { type Challenge, getDesignId, getStartingDesign } from './challenge-library.ts'
@@ -11,7 +10,3 @@ export function assembleStartingLab(challenge: Challenge): LabFiles {
   const { files } = assembleDesignLab(prepareDesign(challenge, getStartingDesign(challenge)))
   return { id: challengeLabPrefix + getDesignId(challenge), files }
 }
-
-export const isRecordedWith = (replay: Replay, challenge: Challenge): boolean =>
-  replay.lab === challengeLabPrefix + challenge.id &&
-  !labHasChanged(replay, assembleStartingLab(challenge))

@@ -6,7 +6,7 @@ import type { SystemModel } from '../vocabulary/model-types.ts'
 export interface Board {
   readonly version: 1
   readonly challenge: string
-  /** The platform version by which the command line judges the board. */
+  /** The platform version that the board is written for. */
   readonly revision?: number
   /** Present if the learner has declared the system, in which case `challenge` is `own`. */
   readonly model?: SystemModel
