@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { diffHunksSchema } from './consent.ts'
 
-const codeBackup = createTitledObjectSchema('CodeBackup', {
+export const codeBackupSchema = createTitledObjectSchema('CodeBackup', {
   /** The path of the backup's files in `backups/`. */
   id: z.string(),
   /**
@@ -11,27 +11,41 @@ const codeBackup = createTitledObjectSchema('CodeBackup', {
    * - `reset-file`: One file was reset, or a module was deleted.
    * - `delete`: A file of a custom lab was deleted.
    * - `restore`: Another backup was restored.
+   * - `copy`: Earlier work was copied over these files.
+   * - `merge`: The user's changes were applied to new starting code.
    * - `passed`: The design passed `stage`.
    * - `whiteboard`: The user switched between the whiteboard and code.
    * - `import`: An import replaced these files.
    */
-  reason: z.enum(['reset', 'reset-file', 'delete', 'restore', 'passed', 'whiteboard', 'import']),
+  reason: z.enum([
+    'reset',
+    'reset-file',
+    'delete',
+    'restore',
+    'copy',
+    'merge',
+    'passed',
+    'whiteboard',
+    'import',
+  ]),
   stage: z.int().optional(),
   at: z.iso.datetime(),
   /** Whether the files are edits of the lab, an answer, or the own files of a custom lab. */
   target: z.enum(['workspace', 'answer', 'lab']),
   /** For an answer, the ID of its exercise. */
   exercise: z.string().optional(),
+  /** For edits of the lab, the variant that they started from, if that is recorded. */
+  origin: z.string().optional(),
   files: z.array(z.string()),
 })
-export type CodeBackup = z.infer<typeof codeBackup>
+export type CodeBackup = z.infer<typeof codeBackupSchema>
 
 const backupKey = z.strictObject({ lab: labIdSchema, id: z.string().max(800) })
 
 export const codeBackupMethods = {
   listCodeBackups: {
     params: z.strictObject({ lab: labIdSchema }),
-    result: z.object({ backups: z.array(codeBackup) }),
+    result: z.object({ backups: z.array(codeBackupSchema) }),
     says: 'Lists the backups of a lab’s or a design’s code and of its answers, newest first. It omits those that were made for an earlier version.',
   },
   previewCodeBackup: {

@@ -43,6 +43,13 @@ export const incidentalFiles: readonly string[] = [
 /** The file in `workspace/<lab>/` that names the variant which the edits started from. */
 export const workspaceOriginFile = 'variant.txt'
 
+/** `shop.ts.start` holds the text that the edit `shop.ts` started from. It never runs. */
+export const startingTextSuffix = '.start'
+
+/** Returns the edit whose starting text a path holds, or undefined if it holds something else. */
+export const getEditOfStartingText = (path: string): string | undefined =>
+  /^(.+\.(?:ts|proto))\.start$/i.exec(path)?.[1]
+
 /** The folders that hold the user's files. */
 export const dataFolders: readonly string[] = [
   'answers',
@@ -55,13 +62,13 @@ export const dataFolders: readonly string[] = [
   'workspace',
 ]
 
-/** Returns the name of the folder in `workspace/` that holds the edits of one revision. */
+/**
+ * Returns the name of a numbered folder in `workspace/`. Releases up to 0.9.0 numbered the revisions
+ * of a lab, and each lab keeps its last number.
+ */
 export const getWorkspaceName = (lab: string, revision: number): string => `${lab}@${revision}`
 
-/**
- * Names the folder of one revision among answers and backups. A lab without an archive is revision
- * 1, so its folder stays in place when a later release archives it.
- */
+/** Names the folder of one revision among answers and backups. Revision 1 has no number. */
 export const getRevisionFolderName = (lab: string, revision: number): string =>
   revision === 1 ? lab : getWorkspaceName(lab, revision)
 
@@ -98,7 +105,7 @@ const timestamp = String.raw`\d{4}-\d\d-\d\dT[\d-]+Z(?:-\d+)?`
 const backupSuffix = new RegExp(String.raw`(?:\.as-it-was-${timestamp})+(?=(?:\.json)?$)`)
 /** Matches the start of the name of a folder that holds a backup of code. */
 export const codeBackupKindPattern =
-  'import|reset|reset-file|delete|restore|whiteboard|passed-stage-[1-9][0-9]?'
+  'import|copy|merge|reset|reset-file|delete|restore|whiteboard|passed-stage-[1-9][0-9]?'
 const backupFolders = new RegExp(`^(?:backups/(?:${codeBackupKindPattern})-${timestamp}/)+`)
 
 /** Windows reserves these names for devices, with any extension. */
@@ -165,7 +172,7 @@ function isWorkspaceFile(
   return (
     isLabId(getLabOfWorkspace(lab ?? '')) &&
     isCodeFolder(subfolders, maxModuleDepth) &&
-    /\.(?:ts|proto)$/i.test(name)
+    /\.(?:ts|proto)$/i.test(getEditOfStartingText(name) ?? name)
   )
 }
 

@@ -10,15 +10,14 @@
 export type WorkspaceId = `${'variant' | 'exercise' | 'experiment'}:${string}`
 
 export type WorkspaceSubject =
-  /** Release 0.6.0 could store two sets of edits for one variant. `isEarlier` marks the first. */
-  | { readonly kind: 'variant'; readonly variant: string; readonly isEarlier?: boolean }
+  | { readonly kind: 'variant'; readonly variant: string }
   | { readonly kind: 'exercise'; readonly exercise: string }
   /** The key has 16 hexadecimal digits, such as `hashText` of the note's stable ID. */
   | { readonly kind: 'experiment'; readonly variant: string; readonly key: string }
 
 /** The variant of an experiment is limited so that the name of its folder remains valid. */
 const workspaceIdPattern =
-  /^(?:variant:[a-z0-9-]{1,64}(?:\/earlier)?|exercise:.{1,100}|experiment:[a-z0-9-]{1,34}\/[0-9a-f]{16})$/s
+  /^(?:variant:[a-z0-9-]{1,64}|exercise:.{1,100}|experiment:[a-z0-9-]{1,34}\/[0-9a-f]{16})$/s
 
 export const isWorkspaceId = (value: unknown): value is WorkspaceId =>
   typeof value === 'string' && workspaceIdPattern.test(value)
@@ -26,7 +25,7 @@ export const isWorkspaceId = (value: unknown): value is WorkspaceId =>
 export function formatWorkspaceId(subject: WorkspaceSubject): WorkspaceId {
   if (subject.kind === 'exercise') return `exercise:${subject.exercise}`
   if (subject.kind === 'experiment') return `experiment:${subject.variant}/${subject.key}`
-  return `variant:${subject.variant}${subject.isEarlier ? '/earlier' : ''}`
+  return `variant:${subject.variant}`
 }
 
 export function parseWorkspaceId(id: WorkspaceId): WorkspaceSubject {
@@ -34,7 +33,7 @@ export function parseWorkspaceId(id: WorkspaceId): WorkspaceSubject {
   if (id.startsWith('exercise:')) return { kind: 'exercise', exercise: name }
   const [variant = '', suffix = ''] = name.split('/')
   if (id.startsWith('experiment:')) return { kind: 'experiment', variant, key: suffix }
-  return { kind: 'variant', variant, isEarlier: suffix === 'earlier' }
+  return { kind: 'variant', variant }
 }
 
 /** The workspace of a lab without edits, and the only workspace of a design. */

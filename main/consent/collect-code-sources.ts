@@ -3,7 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
-import { getWorkspacePath, workspaceOriginFile } from '../../app/contract/data-folder-paths.ts'
+import {
+  getEditOfStartingText,
+  getWorkspacePath,
+  workspaceOriginFile,
+} from '../../app/contract/data-folder-paths.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import { sharedManifestFile } from '../../app/model/lab/shared-manifest.ts'
@@ -58,7 +62,10 @@ export function extractCodeSources(file: string, text: string): ConsentCodeSourc
   const [top = '', lab = '', ...rest] = file.toLowerCase().split('/')
   const inner = rest.join('/')
   if (top === 'workspace' && inner === workspaceOriginFile) return []
-  if (top === 'workspace' || top === 'answers') return [{ text, location: file.toLowerCase() }]
+  if (top === 'workspace' || top === 'answers') {
+    // A starting text is only compared. No part of it is ever copied into an edit.
+    return getEditOfStartingText(file) ? [] : [{ text, location: file.toLowerCase() }]
+  }
   if (top === 'labs' || top === 'bin') {
     const location = top === 'labs' ? getLabConsentLocation(lab) : getDeletedLabConsentLocation(lab)
     return Object.values(extractLabCode({ [inner]: text })).map((text) => ({ text, location }))

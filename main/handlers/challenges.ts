@@ -31,8 +31,8 @@ import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts
 import { type DesignService, loadKitLibrary, rejectInvalidDesign } from '../labs/design-service.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { ChallengeRecordStore } from '../storage/challenge-records.ts'
-import type { CodeBackupStore } from '../storage/code-backup-store.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
+import type { UserFiles } from '../storage/user-files.ts'
 
 export function listChallengeSummaries(
   challenges: ChallengeLabs,
@@ -61,12 +61,15 @@ export function listChallengeSummaries(
 export function createChallengeHandlers(
   designs: DesignService,
   { challenges: records, boards }: StudyStore,
-  backups: CodeBackupStore,
+  userFiles: UserFiles,
   labService: LabService,
 ): Pick<ApiHandlers, keyof typeof challengeMethods> {
+  const { backups } = userFiles
   const keepPassedDesign = (challenge: Challenge, stage: number, files: DesignFiles): void => {
-    const source = getWorkspacePath(getChallengeLabId(challenge))
-    backups.add(source, files, { reason: 'passed', stage }, 'The passed design was not kept')
+    const name = getChallengeLabId(challenge)
+    const workspace = { name, source: getWorkspacePath(name) }
+    const cause = { reason: 'passed', stage } as const
+    userFiles.backUpEdits(workspace, files, cause, 'The passed design was not kept')
   }
   /** Earlier releases stored only the hash of a passed design, which may be the current one. */
   const keepEarlierPasses = async (challenge: Challenge): Promise<void> => {

@@ -6,6 +6,7 @@ import {
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { hasOwnSystem, omitSystemFolders } from '../../app/model/lab/exercise-systems.ts'
+import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -40,7 +41,9 @@ export function createCustomLabHandlers(
           throw createOrreryError('invalid', 'A design challenge cannot be copied into a lab.')
         if (original.lab.folderProblem)
           throw createOrreryError('invalid', original.lab.folderProblem.message)
-        const edits = await original.readApprovedEdits()
+        const isEarlierWork = await labService.workspaces.folders.holdsEarlierWork(original)
+        const edits = isEarlierWork ? {} : await original.readApprovedEdits()
+        original.requireConsent()
         // The editor of a custom lab cannot change an exercise's own system.
         const labFiles = original.lab.files.files
         const answers = (await readAnswers(original)).answers.filter(
@@ -54,17 +57,19 @@ export function createCustomLabHandlers(
         const services = keepsWorkspaces ? {} : Object.fromEntries(approved)
         const copy = await customLabs.copy(source, services, (id) => files.hasDataFor(id))
         consent.releaseLab(copy.lab)
+        const copyEdits = (from: string, to: string, texts: LabFileMap): Promise<void>[] =>
+          Object.entries(texts).flatMap(([file, text]) => [
+            files.saveStartingText(to, file, files.readStartingText(from, file)),
+            files.saveEdit(to, file, text),
+          ])
         if (keepsWorkspaces && approved.length > 0) {
           await files.saveOrigin(copy.lab, findWorkspaceOrigin(original, edits))
-          await Promise.all(approved.map(([file, text]) => files.saveEdit(copy.lab, file, text)))
+          await Promise.all(copyEdits(original.name, copy.lab, Object.fromEntries(approved)))
         }
         await Promise.all(
-          answers.flatMap(({ exercise }, index) => {
-            const workspace = getAnswerWorkspaceName(copy.lab, 1, exercise.id)
-            return Object.entries(answerEdits[index]!).map(([file, text]) =>
-              files.saveEdit(workspace, file, text),
-            )
-          }),
+          answers.flatMap(({ name, exercise }, index) =>
+            copyEdits(name, getAnswerWorkspaceName(copy.lab, 1, exercise.id), answerEdits[index]!),
+          ),
         )
         return copy
       }),

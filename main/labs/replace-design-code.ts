@@ -1,4 +1,3 @@
-import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
 import type { Challenge, DesignFiles } from '../../app/design/challenge/challenge-library.ts'
 import { getChallengeLabId } from './challenge-labs.ts'
 import type { LabService } from './lab-service.ts'
@@ -7,11 +6,8 @@ import { openWorkspaceTarget } from './restore-targets.ts'
 export async function backUpDesignCode(labService: LabService, challenge: Challenge) {
   const workspace = await labService.workspaces.openDesign(challenge)
   const target = await openWorkspaceTarget(workspace, {})
-  const { files, consent } = workspace.context
-  const source = getWorkspacePath(workspace.name)
-  if (Object.keys(target.current).length > 0)
-    files.backups.add(source, target.current, { reason: 'whiteboard' }, 'Nothing was changed')
-  return { target, consent }
+  target.backUp('whiteboard', 'Nothing was changed')
+  return { target, consent: workspace.context.consent }
 }
 
 /** Backs up the user's code, and replaces it with files that are generated or approved. */

@@ -10,8 +10,10 @@ import type { CodeBackup } from '../../app/contract/code-backups.ts'
 import {
   codeBackupKindPattern,
   findDataPathProblem,
+  getEditOfStartingText,
   getLabOfWorkspace,
   isBackupName,
+  startingTextSuffix,
   workspaceOriginFile,
 } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
@@ -51,7 +53,7 @@ export class CodeBackupStore {
   add(
     source: string,
     files: LabFileMap,
-    cause: CodeBackupCause & { origin?: string | undefined },
+    cause: CodeBackupCause & { origin?: string | undefined; startingTexts?: LabFileMap },
     consequence: string,
   ): string {
     const [latest] = source.startsWith('boards/')
@@ -59,15 +61,21 @@ export class CodeBackupStore {
       : this.list(getLabOfSource(source))
     const isRepeated =
       latest?.source === source && latest.reason === cause.reason && latest.stage === cause.stage
-    if (isRepeated && this.#hasFiles(latest, files)) return latest.id
+    if (isRepeated && this.#hasFiles(latest, files, cause.startingTexts)) return latest.id
     const kind = cause.reason === 'passed' ? `passed-stage-${cause.stage}` : cause.reason
     const folder = findUnusedFilePath(path.join(this.#folder, `${kind}-`))
     const name = path.basename(folder)
     // The folder appears only when it is complete.
     const temporary = path.join(this.#folder, `.${name}${temporaryFileSuffix}`)
     const origin = cause.origin && { [workspaceOriginFile]: `${cause.origin}\n` }
+    const entries = [
+      ...Object.entries({ ...files, ...origin }),
+      ...Object.entries(cause.startingTexts ?? {}).map(
+        ([file, text]) => [file + startingTextSuffix, text] as const,
+      ),
+    ]
     try {
-      for (const [file, text] of Object.entries({ ...files, ...origin }))
+      for (const [file, text] of entries)
         this.#writer.writeNow(path.join(temporary, source, file), encodeText(text))
       renameWithRetriesSync(temporary, folder)
       syncFolderNow(this.#folder)
@@ -83,6 +91,16 @@ export class CodeBackupStore {
   /** Lists the backups of a lab, newest first. */
   list(lab: string): StoredCodeBackup[] {
     return this.#list((name) => this.#listSources(name, lab))
+  }
+
+  /** Returns the IDs of the labs that have backups. */
+  listLabs(): string[] {
+    const folders = listNames(this.#folder).flatMap((name) =>
+      ['workspace', 'labs', 'answers'].flatMap((root) =>
+        listNames(path.join(this.#folder, name, root)),
+      ),
+    )
+    return [...new Set(folders.map(getLabOfWorkspace))]
   }
 
   /** Lists the backups of one folder, such as `boards/bank`, newest first. */
@@ -133,16 +151,31 @@ export class CodeBackupStore {
   }
 
   readOrigin(backup: StoredCodeBackup): string | undefined {
+    return this.#readIfPossible(backup, workspaceOriginFile)?.trim()
+  }
+
+  /** Returns the starting texts that a backup contains, by the name of their edit. */
+  readStartingTexts(backup: StoredCodeBackup): LabFileMap {
+    return Object.fromEntries(
+      backup.files.flatMap((file) => {
+        const text = this.#readIfPossible(backup, file + startingTextSuffix)
+        return text === undefined ? [] : [[file, text]]
+      }),
+    )
+  }
+
+  #readIfPossible(backup: StoredCodeBackup, file: string): string | undefined {
     try {
-      return this.read({ ...backup, files: [workspaceOriginFile] })[workspaceOriginFile]!.trim()
+      return this.read({ ...backup, files: [file] })[file]
     } catch {
       return undefined
     }
   }
 
-  #hasFiles(backup: StoredCodeBackup, files: LabFileMap): boolean {
+  #hasFiles(backup: StoredCodeBackup, files: LabFileMap, startingTexts: LabFileMap = {}): boolean {
     try {
-      return isDeepStrictEqual(this.read(backup), { ...files })
+      const stored = [this.read(backup), this.readStartingTexts(backup)]
+      return isDeepStrictEqual(stored, [{ ...files }, { ...startingTexts }])
     } catch {
       return false
     }
@@ -164,6 +197,7 @@ export class CodeBackupStore {
     return listNames(path.join(this.#folder, id, subfolder)).flatMap((name) => {
       const file = subfolder + name
       if (name.startsWith('.') || isBackupName(name) || file === workspaceOriginFile) return []
+      if (getEditOfStartingText(file) !== undefined) return []
       const isKnown = findDataPathProblem(`backups/${id}/${file}`) === null
       return isKnown ? [file] : this.#listFiles(id, `${file}/`)
     })

@@ -1,8 +1,13 @@
 /** One import: its preview, and then its writes in batches. */
-import { readFileSync, statSync, utimesSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
-import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
+import {
+  findDataPathProblem,
+  getEditOfStartingText,
+  jsonLinesFiles,
+  startingTextSuffix,
+} from '../../app/contract/data-folder-paths.ts'
 import type {
   ImportConflictChoice,
   ImportedFileChange,
@@ -57,7 +62,10 @@ export class UserDataImportJob {
     this.#context = context
     this.#files = files
     this.#backups = backups
-    const paths = [...files.keys()].sort()
+    // A starting text shares the fate of its edit, so the user never decides about it.
+    const paths = [...files.keys()]
+      .filter((file) => !files.has(getEditOfStartingText(file) ?? ''))
+      .sort()
     const known = paths.filter((file) => findDataPathProblem(file) === null)
     const collisions = findFileNameCollisions(known, context.folder)
     for (const file of paths) {
@@ -168,12 +176,24 @@ export class UserDataImportJob {
     if (content === null) return change
     try {
       if (existing !== null) this.#backUp(file, existing)
+      this.#writeStartingText(file)
       this.#context.writer.writeNow(target, content)
       if (change.action !== 'merged') restoreTime(target, this.#files.modifiedAt?.get(file))
       return change
     } catch (error) {
       return { file, reason: 'write-failed', detail: describeFsError(error) }
     }
+  }
+
+  /** Replaces the starting text of an edit with the imported one, or removes it if there is none. */
+  #writeStartingText(edit: string): void {
+    const file = edit + startingTextSuffix
+    if (findDataPathProblem(file) !== null) return
+    const target = path.join(this.#context.folder, file)
+    if (existsSync(target)) this.#backUp(file, readFileSync(target))
+    const imported = this.#files.get(file)
+    if (imported === undefined) rmSync(target, { force: true })
+    else this.#context.writer.writeNow(target, imported)
   }
 
   #backUp(file: string, bytes: Buffer): void {

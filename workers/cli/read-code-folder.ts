@@ -1,6 +1,7 @@
 /** Reads the service files and modules in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { getEditOfStartingText } from '../../app/contract/data-folder-paths.ts'
 import {
   expandSharedFileName,
   type LabFileMap,
@@ -104,7 +105,9 @@ export function readCodeFolder(
 
 /** Hidden files are skipped because editors and operating systems create them. */
 function listSources(folder: string): string[] {
-  const names = readdirSync(folder).filter((name) => sourceName.test(name) && name[0] !== '.')
+  const names = readdirSync(folder).filter(
+    (name) => sourceName.test(name) && name[0] !== '.' && !getEditOfStartingText(name),
+  )
   return names.sort()
 }
 

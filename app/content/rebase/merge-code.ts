@@ -104,11 +104,18 @@ function mergeWords(region: Region): string | null {
   return parts.includes(null) ? null : parts.join('')
 }
 
-const formatMarkers = ({ original, own, upstream }: Region): string =>
+type ConflictSides = Omit<MergeConflict, 'line'>
+
+const formatPatchMarkers = ({ original, own, upstream }: ConflictSides): string =>
   `<<<<<<< patch\n${own}||||||| old code\n${original}=======\n${upstream}>>>>>>> new code\n`
 
 /** Applies the change from `original` to `upstream` to `own`, which has the same origin. */
-export function mergeCode(original: string, own: string, upstream: string): MergedCode {
+export function mergeCode(
+  original: string,
+  own: string,
+  upstream: string,
+  formatMarkers: (sides: ConflictSides) => string = formatPatchMarkers,
+): MergedCode {
   const succeed = (text: string): MergedCode => ({ text, ownText: text, conflicts: [] })
   if (own === original) return succeed(upstream)
   if (upstream === original) return succeed(own)

@@ -24,7 +24,13 @@ import {
 } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LabWorkspace } from './lab-workspace.ts'
-import { getRunSettings, type PlannedRun, type RunParams, type Workspace } from './workspace.ts'
+import {
+  getRunSettings,
+  type PlannedRun,
+  type RunParams,
+  type StartingPoint,
+  type Workspace,
+} from './workspace.ts'
 
 type Exercise = Pick<LabDescription['exercises'][number], 'id' | 'variant' | 'editable' | 'start'>
 
@@ -75,6 +81,19 @@ export class AnswerWorkspace implements Workspace {
 
   getBaseFiles(): LabFileMap {
     return this.starting.files
+  }
+
+  getStartingPoint(): StartingPoint | null {
+    const subject = parseStoredWorkspaceName(this.exercise.id)
+    if (subject.kind !== 'exercise') return this.#parent.getStartingPoint(subject.variant)
+    const { lab, context } = this.#parent
+    const releasedHashes = context.released.findExercise(lab.id, subject.exercise)?.files
+    return { files: this.starting.files, releasedHashes }
+  }
+
+  /** Returns the saved files that the exercise accepts, whether or not they are approved. */
+  async readEdits(): Promise<LabFileMap> {
+    return this.#edits
   }
 
   async readApprovedEdits(): Promise<LabFileMap> {

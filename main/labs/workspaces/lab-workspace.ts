@@ -16,6 +16,7 @@ import {
   getRunSettings,
   type PlannedRun,
   type RunParams,
+  type StartingPoint,
   userVariantId,
   type Workspace,
   type WorkspaceContext,
@@ -37,6 +38,12 @@ export class LabWorkspace implements Workspace {
 
   getBaseFiles(): LabFileMap {
     return this.#patternFiles
+  }
+
+  getStartingPoint(origin = this.context.files.readOrigin(this.name)): StartingPoint | null {
+    const files = origin === undefined ? null : resolveVariantFiles(this.lab.files.files, origin)
+    if (origin === undefined || files === null) return null
+    return { files, releasedHashes: this.context.released.findVariant(this.lab.id, origin) }
   }
 
   readEdits(): Promise<LabFileMap> {

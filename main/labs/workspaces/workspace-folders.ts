@@ -5,11 +5,7 @@
 
 import { getAnswerWorkspaceName } from '../../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
-import type { ExerciseCode } from '../../../app/contract/exercises.ts'
-import {
-  formatStoredWorkspaceName,
-  getStoredWorkspaceId,
-} from '../../../app/contract/released-workspace-names.ts'
+import { formatStoredWorkspaceName } from '../../../app/contract/released-workspace-names.ts'
 import {
   formatWorkspaceId,
   parseWorkspaceId,
@@ -26,26 +22,23 @@ export interface WorkspaceFolder {
   readonly origin?: string | undefined
 }
 
-const hasFiles = (files: LabFileMap): boolean => Object.keys(files).length > 0
-
 export class WorkspaceFolders {
   /**
-   * The variant of each `workspace/<lab>/` that has been found to have a second set of edits. The
-   * entry outlasts a reset of that set, because open windows still use both IDs.
+   * The folders in `workspace/` whose variant has been found to have a second set of edits. An entry
+   * outlasts a reset of that set, so that the earlier edits do not appear in its place.
    */
-  readonly #duplicatedVariants = new Map<string, string>()
+  readonly #superseded = new Set<string>()
 
-  /** Returns the workspace that `workspace/<lab>/` holds, or undefined if that folder is free. */
-  async identifyDefault(lab: LabWorkspace): Promise<WorkspaceId | undefined> {
-    if (lab.lab.challenge) return patternWorkspaceId
+  /**
+   * Returns whether `workspace/<lab>/` holds earlier work. That is so if a shipped lab no longer has
+   * its variant, or if an import or release 0.6.0 has stored a second set of edits for the variant.
+   */
+  async holdsEarlierWork(lab: LabWorkspace): Promise<boolean> {
     const variant = findWorkspaceOrigin(lab, await lab.readEdits())
-    if (variant === undefined) return undefined
-    if (await hasOwnFolder(lab, variant)) this.#duplicatedVariants.set(lab.name, variant)
-    return formatWorkspaceId({
-      kind: 'variant',
-      variant,
-      isEarlier: this.#isDuplicated(lab, variant),
-    })
+    if (variant === undefined) return false
+    if (!listVariantNames(lab.lab.files.files).includes(variant)) return true
+    if (await hasOwnFolder(lab, variant)) this.#superseded.add(`${lab.name}/${variant}`)
+    return this.#superseded.has(`${lab.name}/${variant}`)
   }
 
   /** Returns the folder that holds a workspace, or that its first edit will take. */
@@ -54,35 +47,25 @@ export class WorkspaceFolders {
     const ownFolder = { exercise: formatStoredWorkspaceName(subject) }
     if (subject.kind !== 'variant') return ownFolder
     if (lab.lab.challenge) return {}
-    const { variant, isEarlier } = subject
+    const { variant } = subject
     if (!listVariantNames(lab.lab.files.files).includes(variant))
       throw createOrreryError('not-found', `${lab.lab.id} has no variant ${variant}.`)
-    const occupant = await this.identifyDefault(lab)
-    if (occupant !== undefined) return occupant === id ? { origin: variant } : ownFolder
-    const keepsOwnFolder = this.#isDuplicated(lab, variant) || (await hasOwnFolder(lab, variant))
-    return keepsOwnFolder && !isEarlier ? ownFolder : { origin: variant }
+    if ((await this.holdsEarlierWork(lab)) || (await hasOwnFolder(lab, variant))) return ownFolder
+    const occupant = findWorkspaceOrigin(lab, await lab.readEdits()) ?? variant
+    return occupant === variant ? { origin: variant } : ownFolder
   }
+}
 
-  #isDuplicated({ name }: LabWorkspace, variant: string): boolean {
-    return this.#duplicatedVariants.get(name) === variant
-  }
-
-  /** Returns the files of each workspace that has edits, starting with the default one. */
-  async listEdits(
-    lab: LabWorkspace,
-    edits: LabFileMap,
-    answers: readonly ExerciseCode[],
-  ): Promise<Record<string, LabFileMap>> {
-    const all: Record<string, LabFileMap> = {}
-    if (hasFiles(edits)) all[(await this.identifyDefault(lab)) ?? patternWorkspaceId] = edits
-    for (const answer of answers)
-      if (hasFiles(answer.edits)) all[getStoredWorkspaceId(answer.exercise)] = answer.edits
-    return all
-  }
+/** Returns the ID of the workspace that `workspace/<lab>/` holds. */
+export function identifyDefaultWorkspace(lab: LabWorkspace, edits: LabFileMap): WorkspaceId {
+  const variant = findWorkspaceOrigin(lab, edits)
+  return variant === undefined
+    ? patternWorkspaceId
+    : formatWorkspaceId({ kind: 'variant', variant })
 }
 
 async function hasOwnFolder({ lab, context }: LabWorkspace, variant: string): Promise<boolean> {
   const folder = formatStoredWorkspaceName({ kind: 'variant', variant })
   const name = getAnswerWorkspaceName(lab.id, lab.folderNumber, folder)
-  return hasFiles(await context.files.edits(name))
+  return Object.keys(await context.files.edits(name)).length > 0
 }

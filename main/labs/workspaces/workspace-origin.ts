@@ -16,14 +16,15 @@ export function findWorkspaceOrigin(
 ): string | undefined {
   if (lab.challenge || Object.keys(edits).length === 0) return undefined
   const recorded = context.files.readOrigin(name)
-  if (recorded !== undefined && listVariantNames(lab.files.files).includes(recorded))
-    return recorded
+  // The user can rename the variants of a custom lab, and its edits then follow.
+  const isRenamed = lab.own && !listVariantNames(lab.files.files).includes(recorded ?? '')
+  if (recorded && !isRenamed) return recorded
   const origin = findMostSimilarVariant(lab.files.files, edits)
   void context.files.saveOrigin(name, origin)
   return origin
 }
 
-function findMostSimilarVariant(labFiles: LabFileMap, edits: LabFileMap): string {
+export function findMostSimilarVariant(labFiles: LabFileMap, edits: LabFileMap): string {
   const getLines = (variant: string, overrides: LabFileMap = {}): Set<string> => {
     const texts = Object.values({ ...resolveVariantFiles(labFiles, variant), ...overrides })
     return new Set(texts.flatMap((text) => text.split(/\r?\n/)))

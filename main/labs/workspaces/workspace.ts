@@ -1,7 +1,10 @@
 /** Defines what the main process needs from every kind of code that the user edits. */
+import type { FileHashes } from '../../../app/content/rebase/hash-starting-code.ts'
 import type { ApiHandlers } from '../../../app/contract/dispatcher.ts'
+import { OrreryError } from '../../../app/contract/errors.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../../app/model/protocol/exercise-types.ts'
+import { codeFileNameSchema } from '../../../app/model/protocol/input-schemas.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { ConsentManager } from '../../consent/consent.ts'
@@ -15,6 +18,12 @@ export interface Workspace {
   readonly name: string
   /** Returns the code that the edits overlay. */
   getBaseFiles(): LabFileMap
+  /**
+   * Returns the code that the user starts from, or null if the variant is not known. `origin` is
+   * the variant of edits for which none is recorded yet.
+   */
+  getStartingPoint(origin?: string): StartingPoint | null
+  readEdits(): Promise<LabFileMap>
   /** Throws `consent` if the stored lab or the stored edits are not approved. */
   readApprovedEdits(): Promise<LabFileMap>
   /** Must be called before an edit is saved. Throws if the workspace does not accept the file. */
@@ -25,11 +34,28 @@ export interface Workspace {
   createSubmission(exercise: string, edits: LabFileMap): ExerciseSubmission
 }
 
+export interface StartingPoint {
+  readonly files: LabFileMap
+  /** The hashes of these files in 0.9.0. Undefined if that release did not have the workspace. */
+  readonly releasedHashes: FileHashes | undefined
+}
+
 export interface WorkspaceContext {
   readonly catalogue: LabRepository
   readonly files: UserFiles
   readonly consent: ConsentManager
   readonly released: ReleasedStartingCode
+}
+
+/** Returns whether a workspace has a place for a file with this name. */
+export function canSaveFile(workspace: Workspace, file: string): boolean {
+  try {
+    workspace.beforeSave(file, '')
+    return codeFileNameSchema.safeParse(file).success
+  } catch (error) {
+    if (error instanceof OrreryError) return false
+    throw error
+  }
 }
 
 /** The name of the variant that consists of the user's edited files. */

@@ -205,6 +205,7 @@ export const commandTable = [
   },
   { id: 'undo-reset', group: 'Code', keys: [], scope: 'window' },
   { id: 'restore-code', group: 'Code', keys: [], scope: 'window' },
+  { id: 'earlier-work', group: 'Code', keys: [], scope: 'anywhere' },
   {
     id: 'format',
     group: 'Code',

@@ -1,5 +1,5 @@
 /** Opens and resets the draft of a note's experiment, which no other code shares. */
-import { hashText } from '../../../app/analysis/formats/text-hash.ts'
+import { getDraftKey } from '../../../app/content/course/draft-key.ts'
 import {
   formatWorkspaceId,
   parseWorkspaceId,
@@ -27,7 +27,7 @@ export interface Draft {
 export function getDraft(experiment: Experiment, kind: 'written' | 'applied'): Draft | undefined {
   const { suggestion, variant, code, start } = experiment
   if (suggestion.noteId === undefined) return undefined
-  const key = hashText(`${suggestion.noteId}/${kind}`)
+  const key = getDraftKey(suggestion.noteId, kind)
   return {
     workspace: formatWorkspaceId({ kind: 'experiment', variant, key }),
     start: kind === 'applied' ? code : (start?.code ?? {}),

@@ -72,12 +72,12 @@ export async function reloadLabFiles(): Promise<void> {
     exerciseCode !== contents.exerciseCode ||
     withCode !== contents
   // Code that another window imported must be locked here too.
-  const { needsConsent, faults } = fresh
-  const hasNewFaults = JSON.stringify(faults) !== JSON.stringify(contents.faults)
-  if (!hasNewCode && !hasNewNote && !hasNewFaults && needsConsent === contents.needsConsent) return
+  const status = getStatus(fresh)
+  const hasNewStatus = JSON.stringify(status) !== JSON.stringify(getStatus(contents))
+  if (!hasNewCode && !hasNewNote && !hasNewStatus) return
 
   const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
-  const merged = { ...withCode, workspaces, exerciseCode, ownNote, needsConsent, faults }
+  const merged = { ...withCode, workspaces, exerciseCode, ownNote, ...status }
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
@@ -99,6 +99,12 @@ export async function reloadLabFiles(): Promise<void> {
     ...(hasNewCode ? { revision: getNextLabRevision() } : {}),
   })
   discardDraftsOfRemovedServices()
+}
+
+type LabStatus = Pick<LabContents, 'needsConsent' | 'faults' | 'outdatedWorkspaces'>
+
+function getStatus({ needsConsent, faults, outdatedWorkspaces }: LabContents): LabStatus {
+  return { needsConsent, faults, outdatedWorkspaces }
 }
 
 /** Returns `shown` itself if nothing has changed, so that nothing is rendered again. */

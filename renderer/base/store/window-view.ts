@@ -21,6 +21,7 @@ export type DialogId =
   | 'new-service'
   | 'replicas'
   | 'code-backups'
+  | 'earlier-work'
   | 'export-project'
   | 'own-lab'
 

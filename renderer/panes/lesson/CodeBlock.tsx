@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type CodeToken, highlightCode } from '../../base/controls/highlight-code.ts'
+import type { CodeToken } from '../../base/controls/highlight-code.ts'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import type { CodeRow } from './break-code-line.ts'
 import { fitCode } from './fit-code.ts'
@@ -36,20 +36,6 @@ export function CodeBlock({ text, language, lineNumbers, markedLines }: CodeBloc
       })}
     </pre>
   )
-}
-
-/** Highlights TypeScript inside an element that has its own layout. */
-export function HighlightedCode({ text }: { text: string }) {
-  return highlightCode(text).map((tokens, line) => (
-    <span key={line}>
-      {line > 0 && '\n'}
-      {tokens.map((token, index) => (
-        <span key={index} data-token={token.kind}>
-          {token.text}
-        </span>
-      ))}
-    </span>
-  ))
 }
 
 function Row({ tokens, row }: { tokens: readonly CodeToken[]; row: CodeRow }) {

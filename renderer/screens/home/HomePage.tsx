@@ -3,6 +3,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { isLeftAtIncident } from '../../base/store/lab-positions.ts'
 import { pathUrlHash } from '../../base/store/main-pages.ts'
 import { usePreference } from '../../base/store/preferences.ts'
+import { EarlierWorkSummary } from '../../workspace/earlier-work/EarlierWorkLinks.tsx'
 import { useMissedSubjects } from '../study/missed-subjects.ts'
 import { getCourseActiveMs, interviewPathId, useLastCourse } from '../study/next-step.ts'
 import { Page } from '../study/Page.tsx'
@@ -131,6 +132,7 @@ function OtherWaysIn() {
         </a>
       )}
       <OwnNotes />
+      <EarlierWorkSummary />
     </section>
   )
 }

@@ -1,6 +1,6 @@
 import type { DiffHunk } from '../../../app/simulation/judging/exercise/solution-diff.ts'
+import { HighlightedCode } from '../../base/controls/HighlightedCode.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { HighlightedCode } from '../../panes/lesson/CodeBlock.tsx'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import type { LoadedSolution } from './use-solution.ts'
 

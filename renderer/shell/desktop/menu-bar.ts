@@ -84,6 +84,7 @@ function buildFileMenu(state: MenuBarState): MenuBarMenu {
       '-',
       dialog('open-replay'),
       command('kept-replays'),
+      command('earlier-work'),
       '-',
       command('save'),
       ofRun('save-run'),

@@ -23,6 +23,8 @@ import { CustomizeLabButton, NewLabButton } from '../../workspace/custom-labs/Cu
 import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
 import { SystemDialogs } from '../../workspace/custom-labs/SystemDialogs.tsx'
+import { EarlierWorkDialog } from '../../workspace/earlier-work/EarlierWorkDialog.tsx'
+import { StartingCodeBar } from '../../workspace/earlier-work/StartingCodeBar.tsx'
 import { ReplayStatusBar } from '../../workspace/replay/ReplayStatusBar.tsx'
 import { SavedReplaysDialog } from '../../workspace/replay/SavedReplays.tsx'
 import { useDesktopCommands } from '../desktop/desktop-commands.ts'
@@ -63,6 +65,7 @@ export function AppWindow() {
       <div className="app">
         <TopBar />
         <ConsentBar />
+        <StartingCodeBar />
         <ReplayStatusBar />
         <AnswerBar />
         <main className="app-body">
@@ -125,6 +128,7 @@ function Dialogs() {
       <NewFileDialog open={dialog === 'new-file'} onClose={close} />
       <SystemDialogs />
       <CodeBackupsDialog open={dialog === 'code-backups'} onClose={close} />
+      <EarlierWorkDialog open={dialog === 'earlier-work'} onClose={close} />
       <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
     </>
   )

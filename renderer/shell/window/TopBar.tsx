@@ -17,6 +17,7 @@ import { useStore } from '../../create-store.ts'
 import { GuideNavigation } from '../../screens/guide/GuideNavigation.tsx'
 import { useGuideAddress } from '../../screens/guide/use-guide-address.ts'
 import { useInterviewAddress } from '../../screens/interview/use-interview-address.ts'
+import { EarlierWorkButton } from '../../workspace/earlier-work/EarlierWorkLinks.tsx'
 import { connectionStore } from './connection-status.ts'
 import { LabNavigation } from './LabNavigation.tsx'
 import { MainTabs } from './MainTabs.tsx'
@@ -46,6 +47,7 @@ export function TopBar() {
       </div>
       <div className="top-end">
         <ConnectionStatus />
+        {isInLab && <EarlierWorkButton />}
         <Button
           weight="quiet"
           icon="search"

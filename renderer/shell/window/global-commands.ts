@@ -24,6 +24,7 @@ import { exportCardsToAnki } from '../../screens/study/anki-export.ts'
 import { startReviewRound } from '../../screens/study/flashcard-store.ts'
 import { stepPlaybackSpeed } from '../../workspace/current-run/playback.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { showEarlierWork } from '../../workspace/earlier-work/earlier-work.ts'
 import { useOpenReplayCommands } from '../../workspace/replay/replay-actions.ts'
 import { startNextRun, stopCurrentRun } from '../../workspace/run-settings/start-and-stop-run.ts'
 import type { WindowLayout } from './choose-window-layout.ts'
@@ -32,6 +33,7 @@ import type { WindowLayout } from './choose-window-layout.ts'
 export function useGlobalCommands(layout: WindowLayout): void {
   const open = (dialog: DialogId) => () => windowViewStore.set({ dialog })
   useOpenReplayCommands()
+  useCommandHandlers({ 'earlier-work': () => showEarlierWork() })
   usePrintLessonCommand()
   useCommandHandlers({
     palette: open('palette'),

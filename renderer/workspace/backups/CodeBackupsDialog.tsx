@@ -136,6 +136,10 @@ function describeReason({ reason, stage = 1, target, files: [file = ''] }: CodeB
       return t('backups.beforeImport')
     case 'restore':
       return t('backups.beforeRestore')
+    case 'copy':
+      return t('backups.beforeCopy')
+    case 'merge':
+      return t('backups.beforeMerge')
   }
 }
 

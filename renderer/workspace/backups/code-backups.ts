@@ -1,7 +1,7 @@
 /** Opens the list of the open lab's code backups, and restores one of them. */
 import type { CodeBackup } from '../../../app/contract/code-backups.ts'
 import { getStoredWorkspaceId } from '../../../app/contract/released-workspace-names.ts'
-import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
+import { formatWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { updateLabFiles } from '../../base/store/displayed-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
@@ -24,10 +24,10 @@ export function showCodeBackups(stage?: number): void {
   windowViewStore.set({ dialog: 'code-backups' })
 }
 
-export function getBackupWorkspace({ exercise }: CodeBackup): WorkspaceId {
-  return exercise === undefined
-    ? getDefaultWorkspace(labStore.get())
-    : getStoredWorkspaceId(exercise)
+export function getBackupWorkspace({ exercise, origin }: CodeBackup): WorkspaceId {
+  if (exercise !== undefined) return getStoredWorkspaceId(exercise)
+  if (origin !== undefined) return formatWorkspaceId({ kind: 'variant', variant: origin })
+  return getDefaultWorkspace(labStore.get())
 }
 
 /** Restores a backup and shows the restored code. `location` is the first change. */

@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react'
+import { highlightCode } from './highlight-code.ts'
+
+/** Highlights TypeScript inside an element that has its own layout. */
+export function HighlightedCode({ text }: { text: string }): ReactNode {
+  return highlightCode(text).map((tokens, line) => (
+    <span key={line}>
+      {line > 0 && '\n'}
+      {tokens.map((token, index) => (
+        <span key={index} data-token={token.kind}>
+          {token.text}
+        </span>
+      ))}
+    </span>
+  ))
+}
