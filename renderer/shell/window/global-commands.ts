@@ -33,9 +33,9 @@ import type { WindowLayout } from './choose-window-layout.ts'
 export function useGlobalCommands(layout: WindowLayout): void {
   const open = (dialog: DialogId) => () => windowViewStore.set({ dialog })
   useOpenReplayCommands()
-  useCommandHandlers({ 'earlier-work': () => showEarlierWork() })
   usePrintLessonCommand()
   useCommandHandlers({
+    'earlier-work': () => showEarlierWork(),
     palette: open('palette'),
     keys: open('keys'),
     about: open('about'),
