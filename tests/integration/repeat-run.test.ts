@@ -251,15 +251,18 @@ test('a hidden run stops when its signal aborts, and leaves other runs alone', a
   expect(runStore.state.spec).toBe(spec)
 })
 
-test('two stored sets of edits for one variant stay separate after one is reset', async () => {
+test('the first of two stored sets of edits for one variant is earlier work', async () => {
   const client = getRpcClient()
   const edit = { file: 'front.ts', text: createService('second') }
   await client.saveFile({ lab, exercise: 'variant--naive', ...edit })
-  const { workspaces, edits } = await client.openLab({ lab })
-  expect(workspaces['variant:naive/earlier']).toEqual(edits)
+  const { workspaces } = await client.openLab({ lab })
+  expect(workspaces['variant:naive']).toEqual({ [edit.file]: edit.text })
+  const { items } = await client.listEarlierWork({ lab })
+  expect(items).toMatchObject([{ id: `workspace/${lab}`, subject: 'naive' }])
   await client.resetFile({ lab, workspace: 'variant:naive' })
   await client.saveFile({ lab, workspace: 'variant:naive', ...edit })
   expect((await client.openLab({ lab })).workspaces).toEqual(workspaces)
+  expect(await client.listEarlierWork({ lab })).toEqual({ items })
 })
 
 test('complete code still needs consent for the imported files of its workspace', async () => {

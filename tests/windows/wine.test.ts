@@ -111,7 +111,8 @@ describe.runIf(canRunWine)('under Wine', { timeout }, () => {
     await client.uploadImport({ offset: 0, bytes })
     expect((await client.previewImport()).rejected).toEqual([])
     while ((await client.applyImport({})).remaining > 0);
-    expectFolderToContain(path.join(wine.folder, 'prefix/drive_c', profile), samples.exported)
+    const exported = JSON.parse(samples.read('export.json')).files
+    expectFolderToContain(path.join(wine.folder, 'prefix/drive_c', profile), exported)
 
     const lab = 'load-balancer'
     await client.saveFile({ lab, file: 'lib/weights.ts', text: '// Größe ✓' })

@@ -1,0 +1,127 @@
+/**
+ * Everything that a release stores opens in the current version, from its data folder and from its
+ * export. Each release wrote its own samples, so they must never be regenerated or reformatted. `replays.test.ts` tests what their replay files show.
+ */
+import { describe, expect, test } from 'vitest'
+import type { ApiClient } from '../../app/contract/client.ts'
+import {
+  type DataFiles,
+  expectFolderToContain,
+  openDataFolder,
+  ReleaseSamples,
+  releaseCommits,
+} from './release-samples.ts'
+import { expectSameReplay, expectStoredFile } from './stored-files.ts'
+
+const readDataFolder = (commit: string): DataFiles => new ReleaseSamples(commit).stored
+
+const omitFiles = (files: DataFiles, pattern: RegExp): DataFiles =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => !pattern.test(name)))
+
+/** These files belong to one installation. The approvals have their own test below. */
+const localFiles = /^(?:consent|cache)\//
+
+async function expectStoredFiles(client: ApiClient, files: DataFiles): Promise<void> {
+  for (const [name, text] of Object.entries(files)) {
+    await expectStoredFile(client, name, text).catch((error: Error) => {
+      error.message = `${name}: ${error.message}`
+      throw error
+    })
+  }
+}
+
+/** A custom lab cannot be described until its code is approved. */
+async function approveCustomLabs(client: ApiClient): Promise<void> {
+  const { labs } = await client.catalogue({})
+  for (const { id: lab } of labs.filter(({ own }) => own)) {
+    const { files } = await client.reviewCode({ lab })
+    await client.approveCode({ lab, hashes: files.map(({ hash }) => hash) })
+  }
+}
+
+test('there are samples of nine or more releases', () => {
+  expect(releaseCommits.length).toBeGreaterThanOrEqual(9)
+})
+
+test('a stored file of an unknown kind fails', async () => {
+  const check = expectStoredFile(openDataFolder({}).client, 'sketches/first.json', '{}')
+  await expect(check).rejects.toThrow('No check knows')
+})
+
+describe.each(releaseCommits)('release %s', (commit) => {
+  const samples = new ReleaseSamples(commit)
+  const { stored } = samples
+
+  test('shows every file of its data folder, and changes none', async () => {
+    const { app, client, dataFolder, notices } = openDataFolder(stored)
+    await expectStoredFiles(client, omitFiles(stored, localFiles))
+    await app.close()
+    expect(notices).toEqual([])
+    // Opening a lab counts as progress.
+    expectFolderToContain(dataFolder, omitFiles(stored, /^(?:consent\/|progress\.json)/))
+  })
+
+  test('opens every replay file that it saved', async () => {
+    const { client } = openDataFolder(stored)
+    expect(samples.replayFiles).not.toEqual([])
+    for (const name of samples.replayFiles) {
+      const text = samples.read(name)
+      await expectSameReplay((await client.readReplay({ text })).replay, text)
+    }
+  })
+
+  test('shows every file of its export', async () => {
+    // The first release could not export, so the current version exports its folder.
+    const bytes = samples.has('export.json')
+      ? Buffer.from(samples.read('export.json'))
+      : await openDataFolder(stored).exportData()
+    const exported: DataFiles = JSON.parse(Buffer.from(bytes).toString()).files
+    // An export omits the last result of a design, and that of 57951d8 also omits removed labs.
+    const expected = omitFiles(omitFiles(stored, localFiles), /\/result\.json$/)
+    const names = Object.keys(commit === '57951d8' ? omitFiles(expected, /^bin\//) : expected)
+    expect(Object.keys(exported).sort()).toEqual(names.sort())
+
+    const { app, client, dataFolder, importData, notices } = openDataFolder({})
+    await importData(bytes)
+    await approveCustomLabs(client)
+    expectFolderToContain(dataFolder, exported)
+    await expectStoredFiles(client, exported)
+    await app.close()
+    expect(notices).toEqual([])
+  })
+})
+
+test('code that the user had not approved still needs approval after it is copied', async () => {
+  const { client } = openDataFolder(readDataFolder('2c0eb50f'))
+  const copyAndReview = async (lab: string): Promise<string[]> => {
+    await client.copyEarlierWork({ lab, id: `workspace/${lab}`, workspace: 'variant:pattern' })
+    return (await client.reviewCode({ lab })).files.map(({ file }) => file)
+  }
+  expect(await copyAndReview('circuit-breaker')).toEqual([])
+  expect(await copyAndReview('caching')).toEqual(['lib/pending.ts'])
+})
+
+test('the work of 0.9.0 is current work, and its provisional pass is labeled', async () => {
+  const { client } = openDataFolder(readDataFolder('d54be2ef9'))
+  const { items } = await client.listEarlierWork({})
+  expect(items.filter(({ kind }) => kind !== 'card')).toEqual([])
+  const { solvedEarlier } = await client.exerciseResults({ lab: 'idempotency' })
+  expect(solvedEarlier).toEqual(['store-key-atomically'])
+})
+
+test('old passes, backups, and cards do not pass for current ones', async () => {
+  const { client } = openDataFolder({
+    ...readDataFolder('84fae8aa'),
+    ...readDataFolder('2c0eb50f'),
+  })
+  const lab = 'retry'
+  expect(await client.exerciseResults({ lab })).toMatchObject({
+    results: [],
+    solvedEarlier: ['cap-the-wait'],
+  })
+  expect((await client.listCodeBackups({ lab })).backups).toEqual([])
+  const id = 'reset-2026-12-31T00-22-36-147Z/workspace/retry@2'
+  await expect(client.restoreCodeBackup({ lab, id })).rejects.toThrow('Open Earlier work')
+  const { cards } = await client.study({})
+  expect(cards.flatMap(({ run }) => run ?? [])).toMatchObject([{ isOutdated: true }])
+})
