@@ -1,6 +1,6 @@
 /**
  * Everything that a release stores opens in the current version, from its data folder and from its
- * export. Each release wrote its own samples, so they must never be regenerated or reformatted. `replays.test.ts` tests what their replay files show.
+ * export. Each release wrote its own samples, so they must never be regenerated or reformatted.
  */
 import { describe, expect, test } from 'vitest'
 import type { ApiClient } from '../../app/contract/client.ts'

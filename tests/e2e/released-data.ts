@@ -18,6 +18,7 @@ const sampleFolders = {
   dce8cdc63: 'dce8cdc63',
   '374ebc343': '374ebc343',
   '03c592178': '03c592178',
+  d54be2ef9: 'd54be2ef9',
 }
 /** Opening a lab or repeating a run rewrites these files. */
 const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
@@ -48,14 +49,11 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
   for (const [name, text] of Object.entries(stored)) {
     const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
     if (lab === undefined || name.endsWith('/variant.txt')) continue
-    const opened = await client.openLab({ lab })
-    const { edits, variantEdits = {}, exerciseCode = [] } = opened
-    // Only `workspaces` has the drafts of experiments.
-    const answers = name.includes('/experiment--')
-      ? Object.values(opened.workspaces)
-      : exerciseCode.map((answer) => answer.edits)
-    const workspaces = [edits, ...Object.values(variantEdits), ...answers]
-    expect(workspaces.flatMap(Object.values), name).toContain(text)
+    const { workspaces } = await client.openLab({ lab })
+    const texts = Object.values(workspaces).flatMap(Object.values)
+    for (const { id } of (await client.listEarlierWork({ lab })).items)
+      texts.push(...Object.values((await client.readEarlierWork({ lab, id })).files))
+    expect(texts, name).toContain(text)
   }
 }
 
@@ -94,8 +92,9 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await panes.chooseInLabMenu('My note')
       await expect(page.locator('.own-note')).toContainText(text.match(/\p{L}{4,}/gu)!.at(-1)!)
     } else if (folder === 'answers' && !/^(variant|experiment)--/.test(exercise!)) {
+      if (!JSON.parse(stored['exercises.json'] ?? '{}')[lab!]?.[exercise!]) continue
       await visit(`${lab}?exercise=${exercise}`)
-      await expect(page.locator('[data-exercise]')).toContainText('Solved')
+      await expect(page.locator('[data-exercise]')).toContainText(/solved/i)
     } else if (folder === 'labs' && name.endsWith('/lab.ts')) {
       await visit(`${lab}?layout=read`)
       await expect(page.locator('figure[data-run]')).toBeVisible()

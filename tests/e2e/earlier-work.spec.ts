@@ -1,0 +1,72 @@
+/** The user finds and reuses work from an earlier version of a lab. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect, test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+const readSource = (file: string): string =>
+  readFileSync(path.join(e2eRepositoryRoot, file), 'utf8')
+
+function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(path.join(folder, path.dirname(name)), { recursive: true })
+    writeFileSync(path.join(folder, name), text)
+  }
+}
+
+test('reads earlier work in each layout, and copies it into the lab', async ({ orrery }) => {
+  const stored = JSON.parse(readSource('tests/compatibility/2c0eb50f/data-folder.json'))
+  const answer = 'answers/retry@2/cap-the-wait'
+  writeFiles(orrery.dataFolder, {
+    ...stored,
+    [`${answer}/warehouse.ts`]: '// A removed service.\n',
+    'workspace/removed-lab/api.ts': '// A removed lab.\n',
+  })
+  const read = (file: string) => readFileSync(path.join(orrery.dataFolder, file), 'utf8')
+  const page = await orrery.open('#retry?layout=read')
+  const app = new AppPageObject(page)
+  const button = page.getByRole('button', { name: 'Earlier work' })
+  const dialog = page.getByRole('dialog', { name: 'Earlier work' })
+  for (const layout of ['Explore', 'Solve', 'Read'] as const) {
+    await app.showLayout(layout)
+    await expect(button).toBeVisible()
+  }
+
+  await button.click()
+  await dialog.getByText(/^Answer to/).click()
+  await expect(dialog.getByRole('region', { name: 'shop.ts' })).toContainText('warehouse')
+  await expect(dialog.getByRole('status')).toContainText('warehouse.ts cannot be copied')
+  await dialog.getByRole('button', { name: 'Copy into the lab' }).click()
+  await expect(page.getByText(/Orrery copied shop.ts. warehouse.ts cannot/)).toBeVisible()
+  await expect(page.locator('[data-exercise]')).toContainText('solved in an earlier version')
+  await app.expectCode("'warehouse'")
+  expect(read('answers/retry@4/cap-the-wait/shop.ts')).toBe(stored[`${answer}/shop.ts`])
+  expect(read(`${answer}/shop.ts`)).toBe(stored[`${answer}/shop.ts`])
+
+  await app.choose('Earlier work')
+  await dialog.getByText('api.ts', { exact: true }).click()
+  await expect(dialog).toContainText('// A removed lab.')
+  await expect(dialog.getByRole('button', { name: 'Copy into the lab' })).toHaveCount(0)
+})
+
+test('applies an edit again after its starting code has changed', async ({ orrery }) => {
+  const current = readSource('patterns/retry/services/shop.ts')
+  const old = `${current}\nconsole.log('from the old lab')\n`
+  const change = "console.log('my change')\n"
+  const file = 'workspace/retry@4/shop.ts'
+  writeFiles(orrery.dataFolder, {
+    [file]: change + old,
+    [`${file}.start`]: old,
+    'workspace/retry@4/variant.txt': 'pattern\n',
+  })
+  const page = await orrery.open('#retry?layout=explore&variant=mine')
+  const bar = page.getByRole('region', { name: 'The starting code has changed' })
+  await bar.getByRole('button', { name: 'Review changes…' }).click()
+  await expect(page.getByRole('region', { name: 'What you changed' })).toContainText('my change')
+  await expect(page.getByRole('region', { name: 'What the lab changed' })).toContainText('old lab')
+  await page.getByRole('button', { name: 'Apply my changes again' }).click()
+  await expect(page.getByText('Your changes were applied')).toBeVisible()
+  await expect(bar).toHaveCount(0)
+  expect(readFileSync(path.join(orrery.dataFolder, file), 'utf8')).toBe(change + current)
+})
