@@ -4,6 +4,7 @@ import { canContainModules, maxModuleDepth } from '../model/lab/lab-files.ts'
 import { maxPatchDepth } from '../model/lab/patch-files.ts'
 import { sharedManifestFile } from '../model/lab/shared-manifest.ts'
 import { labIdSchema } from '../model/protocol/input-schemas.ts'
+import { getEditOfStartingText } from './starting-text-names.ts'
 
 /** The files that hold one JSON object. An import merges them key by key. */
 export const jsonObjectFiles: readonly string[] = [
@@ -42,13 +43,6 @@ export const incidentalFiles: readonly string[] = [
 
 /** The file in `workspace/<lab>/` that names the variant which the edits started from. */
 export const workspaceOriginFile = 'variant.txt'
-
-/** `shop.ts.start` holds the text that the edit `shop.ts` started from. It never runs. */
-export const startingTextSuffix = '.start'
-
-/** Returns the edit whose starting text a path holds, or undefined if it holds something else. */
-export const getEditOfStartingText = (path: string): string | undefined =>
-  /^(.+\.(?:ts|proto))\.start$/i.exec(path)?.[1]
 
 /** The folders that hold the user's files. */
 export const dataFolders: readonly string[] = [

@@ -3,11 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
-import {
-  getEditOfStartingText,
-  getWorkspacePath,
-  workspaceOriginFile,
-} from '../../app/contract/data-folder-paths.ts'
+import { getWorkspacePath, workspaceOriginFile } from '../../app/contract/data-folder-paths.ts'
+import { getEditOfStartingText } from '../../app/contract/starting-text-names.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import { sharedManifestFile } from '../../app/model/lab/shared-manifest.ts'

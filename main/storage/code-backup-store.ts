@@ -10,13 +10,15 @@ import type { CodeBackup } from '../../app/contract/code-backups.ts'
 import {
   codeBackupKindPattern,
   findDataPathProblem,
-  getEditOfStartingText,
   getLabOfWorkspace,
   isBackupName,
-  startingTextSuffix,
   workspaceOriginFile,
 } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
+import {
+  getEditOfStartingText,
+  startingTextSuffix,
+} from '../../app/contract/starting-text-names.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import { AtomicWriter, syncFolderNow, temporaryFileSuffix } from './atomic-writer.ts'

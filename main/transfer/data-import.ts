@@ -2,18 +2,17 @@
 import { existsSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
-import {
-  findDataPathProblem,
-  getEditOfStartingText,
-  jsonLinesFiles,
-  startingTextSuffix,
-} from '../../app/contract/data-folder-paths.ts'
+import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
 import type {
   ImportConflictChoice,
   ImportedFileChange,
   ImportSummary,
   SkippedFile,
 } from '../../app/contract/import-export.ts'
+import {
+  getEditOfStartingText,
+  startingTextSuffix,
+} from '../../app/contract/starting-text-names.ts'
 import { type AtomicWriter, hasUnsavedChanges } from '../storage/atomic-writer.ts'
 import { findBackupPath, findUnusedFilePath } from '../storage/backup-copies.ts'
 import { decodeIntactLines } from '../storage/decode-damaged-files.ts'

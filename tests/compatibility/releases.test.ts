@@ -2,8 +2,11 @@
  * Everything that a release stores opens in the current version, from its data folder and from its
  * export. Each release wrote its own samples, so they must never be regenerated or reformatted.
  */
+import { readdirSync } from 'node:fs'
+import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ApiClient } from '../../app/contract/client.ts'
+import { handInSchema } from '../../app/model/protocol/hand-in-schema.ts'
 import {
   type DataFiles,
   expectFolderToContain,
@@ -69,6 +72,15 @@ describe.each(releaseCommits)('release %s', (commit) => {
       await expectSameReplay((await client.readReplay({ text })).replay, text)
     }
   })
+
+  if (samples.has('hand-ins'))
+    test('reads every hand-in file that it saved', () => {
+      const names = readdirSync(path.join(import.meta.dirname, commit, 'hand-ins'))
+      for (const name of names) {
+        const data = JSON.parse(samples.read(`hand-ins/${name}`))
+        expect(handInSchema.parse(data).files, name).toEqual(data.files)
+      }
+    })
 
   test('shows every file of its export', async () => {
     // The first release could not export, so the current version exports its folder.

@@ -5,6 +5,7 @@ import { decodeReplayRows } from '../../app/analysis/replay/rows-codec.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import type { EarlierWork } from '../../app/contract/earlier-work.ts'
 import type { LessonAnswer } from '../../app/contract/study.ts'
+import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 
@@ -64,6 +65,16 @@ async function expectBoard({ client, text, groups: [challenge = ''] }: StoredFil
   const { board, problem } = await client.openBoard({ challenge })
   expect(problem).toBeNull()
   expect(JSON.parse(formatBoard(board!))).toMatchObject(JSON.parse(text))
+}
+
+async function expectBoardHistory({ client, text, groups }: StoredFile): Promise<void> {
+  const { history } = await client.openBoard({ challenge: groups[0]! })
+  // An opened board names its tables by other keys than its file.
+  const toStored = (boards: readonly Board[]): unknown[] =>
+    boards.map((board) => JSON.parse(formatBoard(board)))
+  expect({ undo: toStored(history.undo), redo: toStored(history.redo) }).toMatchObject(
+    JSON.parse(text),
+  )
 }
 
 async function expectBoardBackup({ client, text, groups }: StoredFile): Promise<void> {
@@ -153,7 +164,8 @@ async function expectCourseRecords({ client, text }: StoredFile): Promise<void> 
   const records = parseLines(text)
   const read = courses.flatMap(({ chapters }) => chapters.flatMap((it) => it.readSections))
   for (const { kind, section } of records) if (kind === 'read') expect(read).toContain(section)
-  expect(courses.map(({ position }) => position?.section)).toContain(records.at(-1)!.section)
+  const last = records.findLast(({ kind }) => kind === 'position')
+  if (last) expect(courses.map(({ position }) => position?.section)).toContain(last.section)
 }
 
 async function expectNotebookFiles({ client, text }: StoredFile): Promise<void> {
@@ -221,11 +233,7 @@ const checks: readonly (readonly [pattern: string, check: FileCheck])[] = [
       await client.removeLab({ lab })
     },
   ],
-  [
-    'boards/([^/]+)/history.json',
-    async ({ client, text, groups: [challenge = ''] }) =>
-      expect((await client.openBoard({ challenge })).history).toMatchObject(JSON.parse(text)),
-  ],
+  ['boards/([^/]+)/history.json', expectBoardHistory],
   [
     'boards/([^/]+)/result.json',
     async ({ client, text, groups: [challenge = ''] }) =>

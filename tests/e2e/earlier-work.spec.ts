@@ -35,12 +35,12 @@ test('reads earlier work in each layout, and copies it into the lab', async ({ o
 
   await button.click()
   await dialog.getByText(/^Answer to/).click()
-  await expect(dialog.getByRole('region', { name: 'shop.ts' })).toContainText('warehouse')
+  await expect(dialog.getByRole('region', { name: 'shop.ts' })).toContainText('reserve(order)')
   await expect(dialog.getByRole('status')).toContainText('warehouse.ts cannot be copied')
   await dialog.getByRole('button', { name: 'Copy into the lab' }).click()
   await expect(page.getByText(/Orrery copied shop.ts. warehouse.ts cannot/)).toBeVisible()
   await expect(page.locator('[data-exercise]')).toContainText('solved in an earlier version')
-  await app.expectCode("'warehouse'")
+  await app.expectCode('reserve(order)')
   expect(read('answers/retry@4/cap-the-wait/shop.ts')).toBe(stored[`${answer}/shop.ts`])
   expect(read(`${answer}/shop.ts`)).toBe(stored[`${answer}/shop.ts`])
 

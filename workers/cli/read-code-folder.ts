@@ -1,7 +1,7 @@
 /** Reads the service files and modules in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { getEditOfStartingText } from '../../app/contract/data-folder-paths.ts'
+import { getEditOfStartingText } from '../../app/contract/starting-text-names.ts'
 import {
   expandSharedFileName,
   type LabFileMap,
