@@ -44,7 +44,8 @@ test('reads earlier work in each layout, and copies it into the lab', async ({ o
   expect(read('answers/retry@4/cap-the-wait/shop.ts')).toBe(stored[`${answer}/shop.ts`])
   expect(read(`${answer}/shop.ts`)).toBe(stored[`${answer}/shop.ts`])
 
-  await app.choose('Earlier work')
+  await page.getByRole('link', { name: 'Orrery' }).click()
+  await page.getByRole('region', { name: 'Earlier work' }).getByRole('button').click()
   await dialog.getByText('api.ts', { exact: true }).click()
   await expect(dialog).toContainText('// A removed lab.')
   await expect(dialog.getByRole('button', { name: 'Copy into the lab' })).toHaveCount(0)

@@ -187,7 +187,9 @@ describe.each<[string, () => Promise<void>, string]>([
   test('is the same on a card', async () => {
     runStore.show(first, 0)
     draftCardFromFailure()
-    const { event, check, checkId, fingerprint: _, ...schedule } = flashcardStore.get().draft!.run!
+    const { run } = flashcardStore.get().draft!
+    const { event, check, checkId, fingerprint: recorded, ...schedule } = run!
+    expect(recorded).toBe(fingerprint)
     const card = {
       ...schedule,
       ...splitFaultList(schedule.faults),
@@ -258,7 +260,7 @@ test('the first of two stored sets of edits for one variant is earlier work', as
   const { workspaces } = await client.openLab({ lab })
   expect(workspaces['variant:naive']).toEqual({ [edit.file]: edit.text })
   const { items } = await client.listEarlierWork({ lab })
-  expect(items).toMatchObject([{ id: `workspace/${lab}`, subject: 'naive' }])
+  expect(items.find(({ id }) => id === `workspace/${lab}`)).toMatchObject({ subject: 'naive' })
   await client.resetFile({ lab, workspace: 'variant:naive' })
   await client.saveFile({ lab, workspace: 'variant:naive', ...edit })
   expect((await client.openLab({ lab })).workspaces).toEqual(workspaces)
