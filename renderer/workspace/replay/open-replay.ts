@@ -100,7 +100,9 @@ async function readReplay(from: ApiParams<'readReplay'>, source: string): Promis
   const trace = await decodeReplayRows(read.replay.rows)
   const problem = [trace, details].find((part) => typeof part === 'string')
   if (problem) showNotice(t('replay.opensWithoutDamagedPart', { source, problem }), { topic })
-  if (typeof trace === 'string') return { ...read, source, trace: null, details: null }
+  // The tables and charts refer to the events.
+  if (trace === null || typeof trace === 'string')
+    return { ...read, source, trace: null, details: null }
   return { ...read, source, trace, details: typeof details === 'string' ? null : details }
 }
 
