@@ -57,8 +57,8 @@ export const dataFolders: readonly string[] = [
 ]
 
 /**
- * Returns the name of a numbered folder in `workspace/`. Releases up to 0.9.0 numbered the revisions
- * of a lab, and each lab keeps its last number.
+ * Returns the name of a numbered folder in `workspace/`. Releases up to 0.9.0 numbered the
+ * revisions of a lab, and each lab keeps its last number.
  */
 export const getWorkspaceName = (lab: string, revision: number): string => `${lab}@${revision}`
 

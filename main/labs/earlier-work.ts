@@ -1,4 +1,6 @@
-/** Finds the stored files that the current version of a lab does not use. It changes none of them. */
+/**
+ * Finds the stored files that the current version of a lab does not use. It changes none of them.
+ */
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import { formatCourseUrlHash } from '../../app/content/course/course-url.ts'
 import { draftKinds, getDraftKey } from '../../app/content/course/draft-key.ts'

@@ -126,7 +126,9 @@ export class ProgressFiles {
     }
   }
 
-  /** Records the hash of the starting code on which an exercise passed. Returns true if it is new. */
+  /**
+   * Records the hash of the starting code on which an exercise passed. Returns true if it is new.
+   */
   recordPass(lab: string, exercise: string, hash: string): boolean {
     return this.markExercise(`${lab}@${hash}`, exercise, true)
   }

@@ -292,7 +292,8 @@ const stores: Readonly<Record<string, Store>> = {
 }
 
 test('the list has every kind of data that the user can change', () => {
-  const writtenOnce = ['backups', 'bin', 'runs']
+  // Only an import writes `revisions.json`.
+  const writtenOnce = ['backups', 'bin', 'runs', 'revisions.json']
   const covered = [...Object.keys(stores).map((file) => file.split('/')[0]), ...writtenOnce]
   expect(new Set(covered)).toEqual(new Set([...dataFolders, ...jsonLinesFiles, ...jsonObjectFiles]))
 })

@@ -184,7 +184,9 @@ export class UserDataImportJob {
     }
   }
 
-  /** Replaces the starting text of an edit with the imported one, or removes it if there is none. */
+  /**
+   * Replaces the starting text of an edit with the imported one, or removes it if there is none.
+   */
   #writeStartingText(edit: string): void {
     const file = edit + startingTextSuffix
     if (findDataPathProblem(file) !== null) return

@@ -1,6 +1,6 @@
 /**
- * Each edit is stored with the text that it started from. Comparing that text with the lab's current
- * starting code shows whether the lab has changed, and what the user has changed.
+ * Each edit is stored with the text that it started from. Comparing that text with the lab's
+ * current starting code shows whether the lab has changed, and what the user has changed.
  */
 import { hashCode } from '../../../app/content/rebase/hash-starting-code.ts'
 import { type MergedCode, mergeCode } from '../../../app/content/rebase/merge-code.ts'

@@ -24,14 +24,15 @@ export interface WorkspaceFolder {
 
 export class WorkspaceFolders {
   /**
-   * The folders in `workspace/` whose variant has been found to have a second set of edits. An entry
-   * outlasts a reset of that set, so that the earlier edits do not appear in its place.
+   * The folders in `workspace/` whose variant has been found to have a second set of edits. An
+   * entry outlasts a reset of that set, so that the earlier edits do not appear in its place.
    */
   readonly #superseded = new Set<string>()
 
   /**
-   * Returns whether `workspace/<lab>/` holds earlier work. That is so if a shipped lab no longer has
-   * its variant, or if an import or release 0.6.0 has stored a second set of edits for the variant.
+   * Returns whether `workspace/<lab>/` holds earlier work. That is so if a shipped lab no longer
+   * has its variant, or if an import or release 0.6.0 has stored a second set of edits for the
+   * variant.
    */
   async holdsEarlierWork(lab: LabWorkspace): Promise<boolean> {
     const variant = findWorkspaceOrigin(lab, await lab.readEdits())
