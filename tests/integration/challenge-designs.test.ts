@@ -405,15 +405,15 @@ test('a replay of an own design runs without that design', async () => {
   const original = await author.run({ lab: own.lab, scenario: 'normal' })
   expect(original.result.error).toBeNull()
   const { text } = await author.client.replayText({ run: original.run })
-  expect((await author.client.readReplay({ text })).replay.lab).toBe(own.lab)
+  expect((await author.client.readReplay({ text })).view.lab).toBe(own.lab)
 
   const { client, run, dataFolder } = openApp()
-  const { replay, labChanged } = await client.readReplay({ text })
+  const { replay, view, labChanged } = await client.readReplay({ text })
   expect(labChanged).toBe(false)
-  const request = { lab: replay.lab, variant: replay.variant, code: replay.code }
+  const request = { lab: view.lab, variant: replay.variant, code: replay.code }
   await expect(run({ ...request, scenario: 'normal' })).rejects.toMatchObject(consentFailure)
   const { files } = await client.reviewCode(request)
-  await client.approveCode({ lab: replay.lab, hashes: files.map(({ hash }) => hash) })
+  await client.approveCode({ lab: view.lab, hashes: files.map(({ hash }) => hash) })
   const { result } = await run({ ...request, scenario: 'normal' })
   expect(result.fingerprint).toBe(original.result.fingerprint)
   expect((await client.listOwnDesigns({})).designs).toEqual([])

@@ -22,7 +22,7 @@ export const hasEmbeddedLab = ({ files = {} }: Pick<Replay, 'files'>): boolean =
   Object.hasOwn(files, 'lab.ts')
 
 /** Returns the service files and modules that ran, as far as the replay contains them. */
-export function listRecordedCode({ variant, code, files = {} }: EmbeddedCode): LabFileMap {
+function listRecordedCode({ variant, code, files = {} }: EmbeddedCode): LabFileMap {
   return (
     resolveVariantFiles(files, variant, code) ?? resolveVariantFiles(files, patternVariantId, code)!
   )
