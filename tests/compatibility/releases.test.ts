@@ -2,7 +2,7 @@
  * Everything that a release stores opens in the current version, from its data folder and from its
  * export. Each release wrote its own samples, so they must never be regenerated or reformatted.
  */
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ApiClient } from '../../app/contract/client.ts'
@@ -60,8 +60,12 @@ describe.each(releaseCommits)('release %s', (commit) => {
     await expectStoredFiles(client, omitFiles(stored, localFiles))
     await app.close()
     expect(notices).toEqual([])
-    // Opening a lab counts as progress.
-    expectFolderToContain(dataFolder, omitFiles(stored, /^(?:consent\/|progress\.json)/))
+    // Opening a lab counts as progress, and opening a notebook can append an anchor.
+    const anchors = 'notebook-anchors.jsonl'
+    const changing = /^(?:consent\/|progress\.json|notebook-anchors\.jsonl)/
+    expectFolderToContain(dataFolder, omitFiles(stored, changing))
+    if (anchors in stored)
+      expect(readFileSync(path.join(dataFolder, anchors), 'utf8')).toContain(stored[anchors])
   })
 
   test('opens every replay file that it saved', async () => {

@@ -1,6 +1,7 @@
 /** The user finds and reuses work from an earlier version of a lab. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -70,4 +71,17 @@ test('applies an edit again after its starting code has changed', async ({ orrer
   await expect(page.getByText('Your changes were applied')).toBeVisible()
   await expect(bar).toHaveCount(0)
   expect(readFileSync(path.join(orrery.dataFolder, file), 'utf8')).toBe(change + current)
+})
+
+test('exports earlier work with its starting text', async ({ orrery }) => {
+  const files = { 'shop.ts': '// Größe ✓', 'shop.ts.start': '// start', 'lib/limits.ts': '// lib' }
+  writeFiles(path.join(orrery.dataFolder, 'workspace/retry@2'), files)
+  const page = await orrery.open('#retry')
+  await page.getByRole('button', { name: 'Earlier work' }).click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Export as ZIP' }).click()
+  const entries = Object.entries(unzipSync(readFileSync(await (await download).path())))
+  expect(Object.fromEntries(entries.map(([name, bytes]) => [name, strFromU8(bytes)]))).toEqual(
+    files,
+  )
 })
