@@ -63,7 +63,7 @@ async function expectProgress(client: ApiClient, stored: DataFiles): Promise<voi
   const { guides = [], courses = [] } = await client.catalogue()
   const answers = parseLines('guides.jsonl').filter(({ kind }) => kind === 'answer')
   expect(guides.reduce((sum, { answered }) => sum + answered, 0)).toBe(answers.length)
-  const lastRead = parseLines('courses.jsonl').at(-1)
+  const lastRead = parseLines('courses.jsonl').findLast(({ kind }) => kind === 'position')
   if (lastRead) expect(courses.map(({ position }) => position?.section)).toContain(lastRead.section)
   for (const [name, text] of Object.entries(stored)) {
     const challenge = /^boards\/(.+)\/board\.json$/.exec(name)?.[1]
