@@ -123,7 +123,10 @@ test('reports an error for an invalid replay file', async () => {
   await expectRejected(['package.json'], 'This is not a replay file')
   await expectRejected(written('format', { orrery: 9 }), 'This replay uses format 9')
   await expectRejected(written('key', { speed: 1 }), 'contains "speed"')
-  await expectRejected(written('lab', { lab: 'transactional-inbox' }), 'Unknown lab')
+  await expectRejected(
+    written('lab', { lab: 'transactional-inbox' }),
+    'Unknown lab "transactional-inbox". The file does not contain it.',
+  )
   await expectRejected(written('variant', { variant: 'naiv' }), 'has no variant naiv')
   await expectRejected(
     written('rows', { rows: ['AAAA'] }),

@@ -112,7 +112,9 @@ function CheckItem({
   const rows = useRun((run) => run.rows)
   // A card links to a run, which must be repeatable.
   const canMakeCard = useRun((run) => run.recording === undefined)
-  const { label: description, link } = describeCheckOutcome(check, events)
+  const { label, link } = describeCheckOutcome(check, events)
+  // The comma leads to a link, which a recording without events lacks.
+  const description = rows === 0 && !isCheckViolated(check) ? label.replace(/,$/, '') : label
   const row = Math.min(check.witness?.event ?? rows, rows)
   return (
     <li className={getCheckResultLabel(check).replace(' ', '-')}>
