@@ -116,10 +116,11 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     ...Object.fromEntries(names.map((name) => [`labs/${id}/${name}`, readShipped(name)])),
     [`labs/${id}/lab.ts`]: `${readShipped('lab.ts')}${marker} in ${id}\n`,
   })
-  const { variant, scenario, seed } = JSON.parse(readFileSync(saveForeignReplay(orrery), 'utf8'))
+  const replay = JSON.parse(readFileSync(saveForeignReplay(orrery), 'utf8'))
+  const { variant, scenario, seed, fingerprint } = replay
   const code = { 'shop.ts': `${foreignShop}// on a card\n` }
   const settings = { variant, scenario, seed, knobs: {}, faults: [] }
-  const run = { ...settings, code, event: 5, check: 'A check' }
+  const run = { ...settings, code, fingerprint, event: 5, check: 'A check' }
   const card = { lab: 'retry', question: 'What breaks next?', answer: 'Nothing.', run }
   const page = await orrery.open('#/labs')
   const panes = new AppPageObject(page)
