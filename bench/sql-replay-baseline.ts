@@ -2,6 +2,7 @@
  * The baseline for SQL benchmarks: the messages that a run sent to its databases, replayed in a
  * plain loop.
  */
+import type { DatabaseOperation } from '../workers/postgres/embedded/operation-runner.ts'
 import type { PgliteTransport } from '../workers/postgres/embedded/pglite-transport.ts'
 import type { PreparedRun, SimulationRunner } from '../workers/simulation/simulation-runner.ts'
 import { measureCpuMs } from './measure.ts'
@@ -16,16 +17,16 @@ export async function recordSqlReplayBaseline(
   run: () => Promise<unknown>,
 ): Promise<() => Promise<number>> {
   const ports = databases.map(({ port }) => port as PgliteTransport)
-  const messages: { port: PgliteTransport; timeUs: number; bytes: Uint8Array }[] = []
+  const messages: { port: PgliteTransport; operation: DatabaseOperation }[] = []
   for (const port of ports) {
-    port.watch = (timeUs, bytes) => messages.push({ port, timeUs, bytes: bytes.slice() })
+    port.watch = (operation) => messages.push({ port, operation })
   }
   await run()
   for (const port of ports) port.watch = null
   return async () => {
     await host.pool.restore(databases, 1)
     return measureCpuMs(async () => {
-      for (const { port, timeUs, bytes } of messages) port.repeat(timeUs, bytes)
+      for (const { port, operation } of messages) port.apply(operation)
     })
   }
 }

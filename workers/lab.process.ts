@@ -44,10 +44,7 @@ function send(report: LabProcessReport): void {
 const files: SimulationThreadData = {
   realm: fileURLToPath(new URL('./realm.js', import.meta.url)),
   image: fileURLToPath(new URL('../postgres/image.bin', import.meta.url)),
-  servers: {
-    program: new URL('./postgres-server.worker.js', import.meta.url).href,
-    machine: parseMachineInfoArg(process.argv),
-  },
+  machine: parseMachineInfoArg(process.argv),
   // A process that is started for a single command skips the warm-up, which it might not need.
   isWarm: !process.argv.includes('--cold'),
 }

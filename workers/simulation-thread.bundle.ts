@@ -1,9 +1,8 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import {
-  idleReleaseMs,
-  type LabProcessCommand,
-  type LabProcessReport,
+import type {
+  LabProcessCommand,
+  LabProcessReport,
 } from '../app/model/protocol/lab-process-messages.ts'
 import { runOnServers } from './servers/coordinator/run-on-servers.ts'
 import { describeLab } from './simulation/describe-lab.ts'
@@ -83,11 +82,6 @@ function enqueue(task: () => Promise<void>): Promise<void> {
   return queue
 }
 const warmUp = isWarm ? new WarmUpScheduler(runner, enqueue) : null
-// The timer can also expire during a job, which then restarts it.
-const idleTimer = setTimeout(() => {
-  if (pendingCommands === 0) runner.pool.closeServers()
-}, idleReleaseMs).unref()
-let pendingCommands = 0
 port.on('message', (command: LabProcessCommand) => {
   if (command.type === 'live') return runner.onLiveCommand?.(command)
   if (command.type === 'stop') {
@@ -101,12 +95,7 @@ port.on('message', (command: LabProcessCommand) => {
   }
   gradingRun = command.run
   sharedRuns.clear()
-  pendingCommands++
-  void enqueue(async () => {
-    await handleCommand(command)
-    pendingCommands--
-    idleTimer.refresh()
-  })
+  void enqueue(() => handleCommand(command))
   void warmUp?.notifyActivity()
 })
 

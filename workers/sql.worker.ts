@@ -28,7 +28,6 @@ const executor = new ArchivedRunQueryExecutor(
     imageBytes ??= readFileSync(image)
     return imageBytes
   },
-  new URL('./postgres-server.worker.js', import.meta.url),
   () => post({ type: 'began' }),
 )
 const runs = new Map<number, ArchivedRun>()

@@ -11,11 +11,11 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { postgresSuperuserName } from '../../workers/postgres/server/accounts.ts'
 import { SocketConnection } from '../../workers/postgres/server/connection.ts'
 import {
   launchPostgresServer,
   type PostgresLaunchOptions,
+  postgresSuperuserName,
 } from '../../workers/postgres/server/launch.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 

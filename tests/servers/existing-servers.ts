@@ -33,7 +33,7 @@ const listBrokerResourcesExpression = `
 
 export async function startExistingPostgres() {
   const { temporary } = machine
-  const options = { temporary, cache: findCacheFolder(machine), isUnmodified: true }
+  const options = { temporary, cache: findCacheFolder(machine) }
   const postgres = await launchPostgresServer({ ...options, programs: installedPostgresBinaries! })
   const host = path.dirname((postgres.address.to as { path: string }).path)
   const formatPostgresUrl = (login: string) =>

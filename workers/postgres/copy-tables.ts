@@ -128,8 +128,6 @@ export function copyFinalTables(
   const cached =
     listed?.mark === port.catalogVersion ? selectTables(listed.rows, owners, names) : null
   if (cached?.length === 0) return []
-  // A transaction that is still open never committed.
-  executeInternalSql(port, 'rollback; reset role')
   return (
     cached?.map((entry) => copyTable(database, entry)) ?? copyTablesOut(database, owners, names)
   )

@@ -19,10 +19,3 @@ export function executeInternalSql(port: PgliteTransport, sql: string): void {
     throw new Error(`PostgreSQL rejected "${sql.slice(0, 200)}": ${text} (${code})`)
   }
 }
-
-/**
- * Returns the transaction status of the final ReadyForQuery, which is the last byte of the
- * response.
- */
-export const readTransactionStatus = (port: PgliteTransport, length: number): number =>
-  port.responseBuffer[length - 1]!

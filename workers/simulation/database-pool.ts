@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { PreparedDatabase } from '../../app/simulation/postgres/prepared-database.ts'
 import type * as api from '../../app/simulation/session/realm-api.ts'
-import type { DatabasePlan } from '../../app/simulation/session/realm-api.ts'
+import type { DatabasePlan, MigrationOptions } from '../../app/simulation/session/realm-api.ts'
 import {
   type CachedTableList,
   type CopiedTable,
@@ -12,10 +12,13 @@ import {
 } from '../postgres/copy-tables.ts'
 import { getDatabaseSeed } from '../postgres/database-seed.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
-import { PostgresServerPool, type ServerMigrationOptions } from '../postgres/server/server-pool.ts'
 import type { ArchivedDatabaseWithoutTables } from '../sql/archived-run.ts'
 import { DatabaseRequestLog } from '../sql/database-request-log.ts'
-import type { SimulationThreadData } from './messages.ts'
+
+interface PreparationOptions extends MigrationOptions {
+  /** Whether the services' code reads transaction IDs. */
+  readonly exposesTransactionIds?: boolean
+}
 
 interface PoolEntry {
   readonly key: string
@@ -53,12 +56,10 @@ export class DatabasePool {
   readonly #imageFile: string
   #image: Uint8Array | null = null
   readonly #idle: EmbeddedDatabase[] = []
-  readonly #servers: PostgresServerPool
   #entries: PoolEntry[] = []
 
-  constructor(imageFile: string, servers?: SimulationThreadData['servers']) {
+  constructor(imageFile: string) {
     this.#imageFile = imageFile
-    this.#servers = new PostgresServerPool(servers)
   }
 
   /** Starts one instance ahead of time. */
@@ -71,11 +72,6 @@ export class DatabasePool {
     return this.#entries.length > 0
   }
 
-  /** Whether this computer has a PostgreSQL server that runs can use. */
-  isServerInstalled(): boolean {
-    return this.#servers.isInstalled()
-  }
-
   /** Discards the prepared databases and makes their instances available for reuse. */
   discardPrepared(): void {
     for (const { database } of this.#entries.splice(0)) this.#renew(database)
@@ -86,15 +82,9 @@ export class DatabasePool {
     else database.close()
   }
 
-  /** Stops the PostgreSQL servers. The next run starts the ones that it needs. */
-  closeServers(): void {
-    this.#servers.close()
-  }
-
   /** Releases all databases. The next run starts the ones that it needs. */
   close(): void {
     this.discardPrepared()
-    this.#servers.close()
     for (const database of this.#idle.splice(0)) database.close()
   }
 
@@ -142,11 +132,11 @@ export class DatabasePool {
   async prepare(
     realm: typeof api,
     plans: readonly DatabasePlan[],
-    migrating: ServerMigrationOptions,
+    migrating: PreparationOptions,
     lab = '',
   ): Promise<PreparedDatabase[] | RunProblem> {
     const replicaPlans = plans.flatMap((plan) =>
-      (plan.replicaNames ?? []).map((name) => ({ ...plan, name, sessions: undefined })),
+      (plan.replicaNames ?? []).map((name) => ({ ...plan, name })),
     )
     const prepared = await this.#prepareEach(realm, [...plans, ...replicaPlans], migrating, lab)
     if ('code' in prepared) return prepared
@@ -154,7 +144,7 @@ export class DatabasePool {
     for (const [i, { replicaNames }] of plans.entries()) {
       if (replicaNames === undefined) continue
       prepared[i]!.replicas = replicas.splice(0, replicaNames.length)
-      prepared[i]!.exposesTransactionIds = migrating.isExact
+      prepared[i]!.exposesTransactionIds = migrating.exposesTransactionIds
     }
     return prepared
   }
@@ -162,7 +152,7 @@ export class DatabasePool {
   async #prepareEach(
     realm: typeof api,
     plans: readonly DatabasePlan[],
-    migrating: ServerMigrationOptions,
+    migrating: PreparationOptions,
     lab: string,
   ): Promise<PreparedDatabase[] | RunProblem> {
     const { migrations, onActivity } = migrating
@@ -174,13 +164,6 @@ export class DatabasePool {
     )
     for (const [i, plan] of plans.entries()) {
       const key = keys[i]!
-      if (plan.sessions !== undefined) {
-        const serverOptions = { ...migrating, migrations: getMigrations(plan) }
-        const result = this.#servers.prepare(realm, plan, serverOptions, prepared)
-        if ('code' in result) return result
-        prepared.push(result)
-        continue
-      }
       const cached = this.#entries.find((entry) => entry.key === key)
       if (cached !== undefined) {
         prepared.push(cached.prepared)
@@ -228,7 +211,6 @@ export class DatabasePool {
     for (const primary of prepared) {
       const seed = getDatabaseSeed(runSeed, primary, prepared)
       for (const item of [primary, ...(primary.replicas ?? [])]) {
-        if (this.#servers.restore(item, seed)) continue
         const { database } = this.#entries.find((entry) => entry.prepared === item)!
         if (!database.restore()) await database.rebuild()
         database.reseed(seed)
@@ -242,7 +224,6 @@ export class DatabasePool {
     names: ReadonlySet<string>,
   ): CopiedTable[] {
     return prepared.flatMap((item) => {
-      if (item.server !== undefined) return this.#servers.copyFinalTables(item, names)
       const { database, listed, ...owners } = this.#findInstance(item)
       return copyFinalTables(database, owners, names, listed)
     })
@@ -266,13 +247,9 @@ export class DatabasePool {
     const finishers = prepared.map((item) => {
       const seed = getDatabaseSeed(runSeed, item, prepared)
       const metadata = { name: item.name, services: [...item.services], isShared: item.isShared }
-      if (item.server !== undefined) {
-        const stopRecording = this.#servers.record(item, seed, event)
-        return () => ({ ...metadata, recording: stopRecording() })
-      }
       const { database } = this.#findInstance(item)
       const log = new DatabaseRequestLog()
-      database.port.watch = (timeUs, bytes, isTimed) => log.add(event(), timeUs, isTimed, bytes)
+      database.port.watch = (operation) => log.add(event(), operation)
       return () => {
         database.port.watch = null
         return { ...metadata, steps: database.steps, seed, log: log.data() }

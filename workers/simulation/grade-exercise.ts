@@ -424,8 +424,8 @@ class Grader {
   async #runAnswer(settings: GradingRunSettings): Promise<GradingRunResult> {
     const result = await this.#results.get('answer', settings)
     if (isRunProblem(result)) throw new GradingInterrupted(result)
-    const { outcome, faults } = result
-    const candidate = createRaceCandidate(this.#runs, settings, outcome, faults)
+    const { outcome } = result
+    const candidate = createRaceCandidate(this.#runs, settings, outcome)
     if (candidate !== null) this.#raceCandidates.push(candidate)
     this.#events += outcome.events
     this.#log.recordRun(outcome.checks)

@@ -5,13 +5,12 @@ import type { FailedExerciseRun } from '../../app/model/protocol/exercise-types.
 import type { RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { TableDefinition, TableRowChange } from '../../app/model/trace/format.ts'
 import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
-import { isOverlapFault } from '../../app/simulation/judging/sweep/race-candidates.ts'
 import type { RunInputs } from '../../app/simulation/session/run-inputs.ts'
 import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import { isRunProblem } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
-import { prepareSchedule, runSweepSchedule } from './sweep/run-schedule.ts'
+import { runSweepSchedule } from './sweep/run-schedule.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** The settings that distinguish the runs of a grading job. */
@@ -80,15 +79,10 @@ export class GradingRunExecutor {
   ): Promise<FinishedRunOutcome | RunProblem> {
     const { runner, run, post } = this.#job
     const { exercise, ...shared } = this.#shared
-    const key = JSON.stringify([
-      settings.scenario,
-      settings.knobs,
-      settings.withoutScenarioFaults,
-      faults.filter(isOverlapFault),
-    ])
+    const key = JSON.stringify([settings.scenario, settings.knobs, settings.withoutScenarioFaults])
     if (this.#latest?.code !== code || this.#latest.key !== key) {
       this.#latest = null
-      const prepared = await prepareSchedule(runner, { ...shared, ...settings, code }, faults)
+      const prepared = await runner.prepare({ ...shared, ...settings, code })
       if (isRunProblem(prepared)) return prepared
       this.#latest = { code, key, prepared, memory: new TraceBufferPool(run, post) }
     }

@@ -1,7 +1,7 @@
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
 import type { TraceLane } from '../../app/model/trace/format.ts'
+import type { MachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
 import type { SharedTraceMemory } from '../../app/simulation/threads/trace-memory.ts'
-import type { PgServerPoolOptions } from '../postgres/server/server-pool.ts'
 import type { ArchivedDatabase, ArchivedRunResult } from '../sql/archived-run.ts'
 
 /** A message from the simulation thread to its process. Reports are forwarded unchanged. */
@@ -29,8 +29,8 @@ export type SimulationThreadMessage =
 export interface SimulationThreadData {
   readonly realm: string
   readonly image: string
-  /** The worker that communicates with a PostgreSQL server, and the details of this machine. */
-  readonly servers?: PgServerPoolOptions
+  /** Where `--host servers` finds its programs. */
+  readonly machine?: MachineInfo
   /** Whether to start PostgreSQL before a run needs it. */
   readonly isWarm: boolean
 }

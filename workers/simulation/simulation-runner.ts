@@ -80,7 +80,7 @@ export class SimulationRunner {
   constructor(files: Files) {
     this.files = files
     this.realm = createSimulationRealm(files.realm)
-    this.pool = new DatabasePool(files.image, files.servers)
+    this.pool = new DatabasePool(files.image)
     this.checks = new SqlCheckRunner(() => this.pool.takeEmpty())
     process.on('unhandledRejection', (reason, promise) => {
       const { current } = this
@@ -102,24 +102,15 @@ export class SimulationRunner {
   ): Promise<PreparedRun | RunProblem> {
     const inputs = buildRunInputs(this.realm, spec)
     if (isRunProblem(inputs)) return inputs
-    const declared = this.planDatabases(inputs)
-    if (isRunProblem(declared)) return declared
-    const plans = this.#catchLabErrors(inputs, () =>
-      this.realm.api.applyOverlapFaults(declared, inputs),
-    )
+    const plans = this.planDatabases(inputs)
     if (isRunProblem(plans)) return plans
     if (plans.length === 0) return { inputs, databases: [] }
     const migrations = await this.discoverMigrations(inputs, recording)
     if (isRunProblem(migrations)) return migrations
     loading()
-    const migrating = { migrations, onActivity: loading }
-    const isExact = readsTransactionIds(inputs)
-    const databases = await this.pool.prepare(
-      this.realm.api,
-      plans,
-      { ...migrating, isExact },
-      spec.lab.id,
-    )
+    const exposesTransactionIds = readsTransactionIds(inputs)
+    const migrating = { migrations, onActivity: loading, exposesTransactionIds }
+    const databases = await this.pool.prepare(this.realm.api, plans, migrating, spec.lab.id)
     if (!isRunProblem(databases)) return { inputs, databases }
     const files = { ...resolveVariantFiles(spec.lab.files, spec.variant), ...spec.code }
     return locateMigrationError(databases, files)

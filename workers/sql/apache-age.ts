@@ -4,12 +4,14 @@
  */
 import { fileURLToPath } from 'node:url'
 import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import { executeInternalSql } from '../postgres/internal-query.ts'
 
 const createAgePattern = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?"?age\b/i
 
-/** A database cannot unload the extension, so it is discarded after these scripts. */
 export function addAgeIfNeeded(database: EmbeddedDatabase, scripts: readonly string[]): void {
   if (!scripts.some((script) => createAgePattern.test(script))) return
   // The path is relative to the thread's bundle. The build copies the archive there.
   database.addExtension(fileURLToPath(new URL('../libraries/age', import.meta.url)))
+  // Only a superuser may load it, and the role of the scripts is not one.
+  executeInternalSql(database.port, "load 'age'")
 }

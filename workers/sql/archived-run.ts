@@ -2,35 +2,23 @@
 import type { RunResult } from '../../app/model/protocol/run-types.ts'
 import { createTraceChunkViews, type TraceLane } from '../../app/model/trace/format.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import type { DatabaseSetupStep } from '../postgres/embedded/database.ts'
-import type { PgServerRunRecording } from '../postgres/server/operation-log.ts'
+import type { DatabaseOperation } from '../postgres/embedded/operation-runner.ts'
 import type { DatabaseRequestLogData } from './database-request-log.ts'
 
-interface ArchivedTables {
+/** A database of a run: its setup steps and all operations of the run. */
+export interface ArchivedDatabase {
   readonly name: string
   readonly services: readonly string[]
   readonly isShared: boolean
   /** The names of the tables at the end of the run. */
   readonly tables: readonly string[]
-}
-
-/** An embedded database of a run: its setup steps and all requests that it received. */
-export interface ArchivedEmbeddedDatabase extends ArchivedTables {
-  readonly steps: readonly DatabaseSetupStep[]
+  readonly steps: readonly DatabaseOperation[]
   readonly seed: number
   readonly log: DatabaseRequestLogData
 }
 
-/** A server database of a run. */
-export interface ArchivedServerDatabase extends ArchivedTables {
-  readonly recording: PgServerRunRecording
-}
-
-export type ArchivedDatabase = ArchivedEmbeddedDatabase | ArchivedServerDatabase
 /** An archived database before its table names are added. */
-export type ArchivedDatabaseWithoutTables =
-  | Omit<ArchivedEmbeddedDatabase, 'tables'>
-  | Omit<ArchivedServerDatabase, 'tables'>
+export type ArchivedDatabaseWithoutTables = Omit<ArchivedDatabase, 'tables'>
 
 /** A trace in the shared memory in which it was recorded. */
 export interface ArchivedTrace {
@@ -69,14 +57,12 @@ export function createArchivedTraceReader({
 }
 
 const estimateLogBytes = ({ bytes, ends }: DatabaseRequestLogData): number =>
-  bytes.length + 24 * ends.length
+  bytes.length + 40 * ends.length
 
 /** Returns the approximate memory usage of an archived run. */
 export function estimateArchivedRunBytes({ databases, trace }: ArchivedRun): number {
   const sizes = [
-    ...databases.map((database) =>
-      'recording' in database ? database.recording.log.bytes : estimateLogBytes(database.log),
-    ),
+    ...databases.map(({ log }) => estimateLogBytes(log)),
     ...[...trace.rows, ...trace.payloads].map((bytes) => bytes.byteLength),
   ]
   return sizes.reduce((sum, bytes) => sum + bytes, 0)

@@ -12,7 +12,7 @@ import {
   getQualifiedTableName,
 } from '../postgres/copy-tables.ts'
 import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
-import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
+import type { PostgresSnapshot } from '../postgres/embedded/snapshots.ts'
 import { executeInternalSql } from '../postgres/internal-query.ts'
 import {
   createFailedQueryOutcome,
@@ -30,8 +30,6 @@ import {
 
 /** The maximum number of witness rows read for one check. */
 const maxWitnesses = 1_000
-/** WebAssembly memory never shrinks, so a larger instance is replaced. */
-const maxMemoryBytes = 512 << 20
 
 /** A finished run and the queries to evaluate on it. */
 export interface SqlCheckInput {
@@ -69,8 +67,6 @@ function selectTables(queries: readonly string[], readsAll: boolean): SelectedTa
 
 export class SqlCheckDatabase {
   readonly #database: EmbeddedDatabase
-  readonly #states: PostgresSnapshotManager
-  readonly #random: Uint32Array
   readonly #empty: PostgresSnapshot
   #selected: readonly SelectedTable[] = []
   /**
@@ -82,15 +78,12 @@ export class SqlCheckDatabase {
   constructor(database: EmbeddedDatabase) {
     database.port.watch = null
     this.#database = database
-    this.#states = database.states
-    this.#random = database.port.env.saveRandomState()
-    this.#empty = this.#states.first
+    this.#empty = database.initialSnapshot
   }
 
   /** False once the instance can no longer be restored. */
   get isReusable(): boolean {
-    const { port, instance } = this.#database
-    return port.ended === null && (instance?.module.HEAPU8.length ?? 0) <= maxMemoryBytes
+    return this.#database.fatal === null && this.#database.isRestorable
   }
 
   /**
@@ -121,9 +114,9 @@ export class SqlCheckDatabase {
     if (this.#ready?.kind !== kind) {
       this.#ready = null
       this.#prepare(queries, tables, readsAll)
-      this.#ready = this.isReusable ? { kind, state: this.#states.take() } : null
+      this.#ready = this.isReusable ? { kind, state: this.#database.takeSnapshot() } : null
     }
-    if (this.#ready !== null) this.#restore(this.#ready.state)
+    if (this.#ready !== null) this.#database.restore(this.#ready.state)
     this.#database.port.clock(timeUs)
     for (const { table, only } of this.#selected)
       loadTraceTable(this.#database, table.name, source, only)
@@ -137,7 +130,7 @@ export class SqlCheckDatabase {
 
   /** Creates the empty tables. The resulting state must depend on nothing but the arguments. */
   #prepare(queries: readonly string[], tables: readonly CopiedTable[], readsAll: boolean): void {
-    this.#restore(this.#empty)
+    this.#database.restore(this.#empty)
     this.#database.port.clock(0)
     this.#selected = selectTables(queries, readsAll)
     const createSql = this.#selected.map(({ table, only }) => buildTraceTableSql(table, only))
@@ -171,10 +164,5 @@ export class SqlCheckDatabase {
     } finally {
       if (this.isReusable) executeInternalSql(port, 'rollback')
     }
-  }
-
-  #restore(state: PostgresSnapshot): void {
-    this.#states.restore(state)
-    this.#database.port.env.restoreRandomState(this.#random)
   }
 }

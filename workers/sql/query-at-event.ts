@@ -2,10 +2,9 @@ import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/s
 import { getServiceOfInstance } from '../../app/model/trace/fault-target-names.ts'
 import type { RunTableSource } from '../../app/simulation/judging/checks/postgres-copy-format.ts'
 import { type CopiedTable, copyTablesOut } from '../postgres/copy-tables.ts'
-import { PgReplayServer } from '../postgres/server/replay-server.ts'
 import { addAgeIfNeeded } from './apache-age.ts'
 import {
-  type ArchivedEmbeddedDatabase,
+  type ArchivedDatabase,
   type ArchivedRun,
   createArchivedTraceReader,
 } from './archived-run.ts'
@@ -30,16 +29,14 @@ const openTransactionNote =
 export class ArchivedRunQueryExecutor {
   readonly #image: () => Uint8Array
   readonly #onQueryStart: () => void
-  readonly #server: PgReplayServer
   /** Ordered from least to most recently used. */
   readonly #replayDatabases = new Map<string, ReplayDatabase>()
   #runDatabase: TraceDatabase | null = null
   readonly #sources = new WeakMap<ArchivedRun, RunTableSource>()
 
   /** `onQueryStart` is called when the database is ready and the query starts. */
-  constructor(image: () => Uint8Array, server: URL, onQueryStart: () => void) {
+  constructor(image: () => Uint8Array, onQueryStart: () => void) {
     this.#image = image
-    this.#server = new PgReplayServer(server)
     this.#onQueryStart = onQueryStart
   }
 
@@ -71,16 +68,6 @@ export class ArchivedRunQueryExecutor {
       return createFailedQueryOutcome({ message: explainMissingDatabase(service, archived) })
     }
     const timeUs = getTimeUs(this.#getSource(archived), at)
-    if ('recording' in database) {
-      if (at >= database.recording.log.firstOmittedEvent)
-        return createFailedQueryOutcome(
-          createLogLimitProblem(database.recording.log.firstOmittedEvent),
-        )
-      return this.#server.asService(database, at, { service, timeUs }, (port) => {
-        this.#onQueryStart()
-        return executeUserQuery(port, sql, rows)
-      })
-    }
     return this.#withDatabaseAt(database, at, (replay, isOpen) => {
       const { port } = replay.database
       if (earlierScripts) addAgeIfNeeded(replay.database, [...earlierScripts, sql])
@@ -105,13 +92,6 @@ export class ArchivedRunQueryExecutor {
     const tables: CopiedTable[] = []
     for (const database of archived.databases) {
       if (!database.tables.some((table) => names.has(table))) continue
-      if ('recording' in database) {
-        const { firstOmittedEvent } = database.recording.log
-        if (row >= firstOmittedEvent)
-          return createFailedQueryOutcome(createLogLimitProblem(firstOmittedEvent))
-        tables.push(...this.#server.copyTablesAt(database, row, names))
-        continue
-      }
       const copied = await this.#withDatabaseAt(database, row, (replay) =>
         replay.asOwner(0, () => copyTablesOut(replay.database, database, names)),
       )
@@ -140,7 +120,7 @@ export class ArchivedRunQueryExecutor {
 
   /** Seeks a replay database to an event. Returns a problem if that event cannot be reproduced. */
   async #withDatabaseAt<T>(
-    database: ArchivedEmbeddedDatabase,
+    database: ArchivedDatabase,
     at: number,
     operation: (replay: ReplayDatabase, isOpen: boolean) => T,
   ): Promise<T | SqlQueryOutcome> {
@@ -172,7 +152,7 @@ export class ArchivedRunQueryExecutor {
     return source
   }
 
-  async #getReplayDatabase({ steps }: ArchivedEmbeddedDatabase): Promise<ReplayDatabase> {
+  async #getReplayDatabase({ steps }: ArchivedDatabase): Promise<ReplayDatabase> {
     const key = ReplayDatabase.getSetupKey(steps)
     const replay =
       this.#replayDatabases.get(key) ?? (await ReplayDatabase.boot(this.#image(), steps))

@@ -3,113 +3,79 @@
  * separate instance. The run's own database is never queried, because even a SELECT can change it.
  */
 import { buildSetRoleSql } from '../../app/simulation/postgres/sql/roles.ts'
-import {
-  bootPostgres,
-  type DatabaseSetupStep,
-  type EmbeddedDatabase,
-} from '../postgres/embedded/database.ts'
-import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
-import { executeInternalSql, readTransactionStatus } from '../postgres/internal-query.ts'
-import type { ArchivedEmbeddedDatabase } from './archived-run.ts'
-import { countLoggedMessagesUpTo } from './database-request-log.ts'
+import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
+import type { DatabaseOperation } from '../postgres/embedded/operation-runner.ts'
+import type { PostgresSnapshot } from '../postgres/embedded/snapshots.ts'
+import { executeInternalSql } from '../postgres/internal-query.ts'
+import type { ArchivedDatabase } from './archived-run.ts'
+import { countLoggedOperationsUpTo, readLoggedOperation } from './database-request-log.ts'
 
 /** The maximum number of checkpoints in addition to the initial one. Each uses 2.5 to 3 MB. */
 const maxCheckpoints = 16
-/** A checkpoint is taken after at most this many replayed messages. */
+/** A checkpoint is taken after at most this many replayed operations. */
 const checkpointInterval = 4_000
-/** WebAssembly memory never shrinks, so a larger instance is replaced. */
-const maxMemoryBytes = 384 << 20
-/** The ReadyForQuery status outside a transaction. */
-const idle = 73
 
 interface Checkpoint {
-  /** The number of log messages that the checkpoint includes. */
-  readonly messages: number
+  /** The number of logged operations that the checkpoint includes. */
+  readonly operations: number
   readonly state: PostgresSnapshot
-  readonly random: Uint32Array
-  readonly isOpen: boolean
 }
 
 /** An instance that replays the logs of runs whose databases have the same setup. */
 export class ReplayDatabase {
   readonly #database: EmbeddedDatabase
-  readonly #states: PostgresSnapshotManager
   readonly #start: Checkpoint
-  readonly #libraries: number
-  #archived: ArchivedEmbeddedDatabase | null = null
+  #archived: ArchivedDatabase | null = null
   #checkpoints: Checkpoint[] = []
   /** The checkpoint that matches the instance, or null if a query or replay may have changed it. */
   #current: Checkpoint | null = null
 
   private constructor(database: EmbeddedDatabase) {
     this.#database = database
-    this.#states = database.states
-    this.#libraries = database.port.env.libraries.length
-    this.#start = this.#takeCheckpoint(0, false)
+    this.#start = { operations: 0, state: database.snapshot() }
   }
 
   /** Boots an instance and applies the setup steps. */
   static async boot(
     image: Uint8Array,
-    steps: readonly DatabaseSetupStep[],
+    steps: readonly DatabaseOperation[],
   ): Promise<ReplayDatabase> {
     const database = await bootPostgres(image)
-    database.replaySetup(steps)
+    for (const step of steps) database.repeat(step)
     return new ReplayDatabase(database)
   }
 
   /** Returns a key that is equal for runs with the same setup. */
-  static getSetupKey(steps: readonly DatabaseSetupStep[]): string {
-    return steps
-      .map((step) =>
-        'bytes' in step
-          ? `${step.timeUs} ${Buffer.from(step.bytes).toString('latin1')}`
-          : JSON.stringify(step),
-      )
-      .join('\0')
+  static getSetupKey(steps: readonly DatabaseOperation[]): string {
+    return steps.map(({ kind, bytes }) => kind + Buffer.from(bytes).toString('latin1')).join('\0')
   }
 
   get database(): EmbeddedDatabase {
     return this.#database
   }
 
-  /**
-   * False once the instance cannot be restored because it terminated, loaded a library, or grew too
-   * large.
-   */
+  /** False once the instance has terminated or has grown too large. */
   get isReusable(): boolean {
-    const { port, instance } = this.#database
-    return (
-      port.ended === null &&
-      port.env.libraries.length === this.#libraries &&
-      instance !== null &&
-      instance.module.HEAPU8.length <= maxMemoryBytes
-    )
+    return this.#database.fatal === null && this.#database.isRestorable
   }
 
-  /**
-   * Seeks to the state after an event, and returns whether a transaction was open. That transaction
-   * is rolled back before a query runs.
-   */
-  seek(archived: ArchivedEmbeddedDatabase, event: number): { isOpen: boolean } {
+  /** Seeks to the state after an event, and returns whether a transaction was open. */
+  seek(archived: ArchivedDatabase, event: number): { isOpen: boolean } {
     if (this.#archived !== archived) {
       this.#archived = archived
       this.#checkpoints = []
     }
-    const target = countLoggedMessagesUpTo(archived.log, event)
-    const nearest = this.#findNearest(target)
-    if (nearest !== this.#current) this.#restore(nearest)
+    const target = countLoggedOperationsUpTo(archived.log, event)
+    let current = this.#findNearest(target)
+    if (current !== this.#current || current === this.#start) this.#restore(current)
     // Every run starts by seeding the database's randomness.
-    if (nearest === this.#start) this.#database.reseed(archived.seed)
-    let replayed = nearest.messages
-    let current = nearest
-    while (replayed < target) {
-      const to = Math.min(target, replayed + checkpointInterval)
-      current = this.#replay(archived, replayed, to, current.isOpen)
-      replayed = to
+    if (current === this.#start) this.#database.reseed(archived.seed)
+    while (current.operations < target) {
+      const to = Math.min(target, current.operations + checkpointInterval)
+      current = this.#replay(archived, current.operations, to)
     }
     this.#current = current
-    return { isOpen: current.isOpen }
+    return { isOpen: this.#database.port.isBusy }
   }
 
   /** Runs a query as a service, in a new session, and then restores the state. */
@@ -123,15 +89,15 @@ export class ReplayDatabase {
     })
   }
 
-  /** Runs an operation in a new session of the database owner, and then restores the state. */
+  /**
+   * Runs an operation in the session of the database owner, and then restores the state. The run's
+   * connections stay open unless they block it.
+   */
   asOwner<T>(timeUs: number, operation: () => T): T {
     const current = this.#current!
     this.#current = null
     try {
-      const { port } = this.#database
-      port.clock(timeUs)
-      if (current.isOpen) executeInternalSql(port, 'rollback')
-      executeInternalSql(port, 'discard all')
+      this.#database.port.clock(timeUs)
       return operation()
     } finally {
       if (this.isReusable) this.#restore(current)
@@ -142,41 +108,21 @@ export class ReplayDatabase {
     this.#database.close()
   }
 
-  #findNearest(messages: number): Checkpoint {
+  #findNearest(operations: number): Checkpoint {
     let nearest = this.#start
     for (const checkpoint of this.#checkpoints) {
-      if (checkpoint.messages <= messages && checkpoint.messages > nearest.messages)
+      if (checkpoint.operations <= operations && checkpoint.operations > nearest.operations)
         nearest = checkpoint
     }
     return nearest
   }
 
-  #replay(
-    { log, seed }: ArchivedEmbeddedDatabase,
-    from: number,
-    to: number,
-    wasOpen: boolean,
-  ): Checkpoint {
-    const { port } = this.#database
-    const { bytes, ends, times } = log
+  #replay({ log }: ArchivedDatabase, from: number, to: number): Checkpoint {
     this.#current = null
-    let isOpen = wasOpen
-    for (let i = from; i < to; i++) {
-      const timeUs = times[i]!
-      if (ends[i] === (ends[i - 1] ?? 0)) {
-        // An empty message means that a fault wiped the disk.
-        this.#states.restore(this.#start.state)
-        this.#database.port.env.restoreRandomState(this.#start.random)
-        this.#database.reseed(seed + timeUs)
-        isOpen = false
-        continue
-      }
-      const length = port.repeat(timeUs, bytes.subarray(ends[i - 1] ?? 0, ends[i]), timeUs >= 0)
-      isOpen = readTransactionStatus(port, length) !== idle
-    }
-    const checkpoint = this.#takeCheckpoint(to, isOpen)
+    for (let i = from; i < to; i++) this.#database.repeat(readLoggedOperation(log, i))
+    const checkpoint = { operations: to, state: this.#database.takeSnapshot() }
     this.#checkpoints.push(checkpoint)
-    this.#checkpoints.sort((a, b) => a.messages - b.messages)
+    this.#checkpoints.sort((a, b) => a.operations - b.operations)
     if (this.#checkpoints.length > maxCheckpoints) this.#evictCheckpoint(checkpoint)
     return checkpoint
   }
@@ -189,7 +135,7 @@ export class ReplayDatabase {
     let smallestGap = Number.POSITIVE_INFINITY
     let evictIndex = -1
     for (const [i, checkpoint] of this.#checkpoints.entries()) {
-      const gap = checkpoint.messages - (this.#checkpoints[i - 1]?.messages ?? 0)
+      const gap = checkpoint.operations - (this.#checkpoints[i - 1]?.operations ?? 0)
       if (checkpoint === except || gap >= smallestGap) continue
       smallestGap = gap
       evictIndex = i
@@ -197,14 +143,8 @@ export class ReplayDatabase {
     this.#checkpoints.splice(evictIndex, 1)
   }
 
-  #takeCheckpoint(messages: number, isOpen: boolean): Checkpoint {
-    const random = this.#database.port.env.saveRandomState()
-    return { messages, state: this.#states.take(), random, isOpen }
-  }
-
   #restore(checkpoint: Checkpoint): void {
-    this.#states.restore(checkpoint.state)
-    this.#database.port.env.restoreRandomState(checkpoint.random)
+    this.#database.restore(checkpoint.state)
     this.#current = checkpoint
   }
 }

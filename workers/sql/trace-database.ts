@@ -19,7 +19,7 @@ import {
   getQualifiedTableName,
 } from '../postgres/copy-tables.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
-import type { PostgresSnapshot, PostgresSnapshotManager } from '../postgres/embedded/snapshots.ts'
+import type { PostgresSnapshot } from '../postgres/embedded/snapshots.ts'
 import { executeInternalSql } from '../postgres/internal-query.ts'
 import { executeUserQuery, type SqlQueryOutcome } from './execute-query.ts'
 
@@ -29,8 +29,6 @@ export const wholeRunSqlSchemaName = '"the run"'
 const atEventSchema = '"the instant"'
 /** The read-only role under which queries run. */
 export const readOnlyRoleName = 'orrery_reader'
-/** WebAssembly memory never shrinks, so a larger instance is replaced. */
-const maxMemoryBytes = 512 << 20
 
 /** Creates the read-only role and the schema for the whole run. */
 export const createReadOnlyRoleSql = `create role ${readOnlyRoleName}; create schema ${wholeRunSqlSchemaName}; grant usage on schema ${wholeRunSqlSchemaName} to ${readOnlyRoleName}`
@@ -87,9 +85,7 @@ export interface TraceDatabaseQuery {
 /** A trace database, which is reused for one run after another. */
 export class TraceDatabase {
   readonly #database: EmbeddedDatabase
-  readonly #states: PostgresSnapshotManager
   readonly #empty: PostgresSnapshot
-  readonly #random: Uint32Array
   #source: RunTableSource | null = null
   /** The tables loaded so far, and the snapshot that contains them. */
   #loaded = new Set<string>()
@@ -98,9 +94,7 @@ export class TraceDatabase {
   private constructor(database: EmbeddedDatabase) {
     this.#database = database
     executeInternalSql(database.port, setUpSql)
-    this.#states = database.states
-    this.#empty = this.#states.take()
-    this.#random = database.port.env.saveRandomState()
+    this.#empty = this.#database.takeSnapshot()
     this.#state = this.#empty
   }
 
@@ -112,8 +106,7 @@ export class TraceDatabase {
 
   /** False once the instance can no longer be restored. */
   get isReusable(): boolean {
-    const { port, instance } = this.#database
-    return port.ended === null && (instance?.module.HEAPU8.length ?? 0) <= maxMemoryBytes
+    return this.#database.fatal === null && this.#database.isRestorable
   }
 
   /** Switches to a run. A table is loaded only when a query names it. */
@@ -158,7 +151,7 @@ export class TraceDatabase {
       executeInternalSql(this.#database.port, `analyze ${wholeRunSqlSchemaName}.${name}`)
       this.#loaded.add(name)
     }
-    this.#state = this.#states.take()
+    this.#state = this.#database.takeSnapshot()
   }
 
   /** Loads the service tables and returns their schemas. */
@@ -170,8 +163,7 @@ export class TraceDatabase {
   }
 
   #restore(state: PostgresSnapshot): void {
-    this.#states.restore(state)
-    this.#database.port.env.restoreRandomState(this.#random)
+    this.#database.restore(state)
     this.#state = state
   }
 }

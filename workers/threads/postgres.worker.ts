@@ -34,6 +34,7 @@ const owners = new Map<string, string>()
 const runtime = new DatabaseThreadRuntime({
   prepared: prepared as PreparedDatabase,
   history,
+  seed: data.seed,
   maxConnections: plan.maxConnections,
   owners,
   owns: (service, table) => port.postMessage({ type: 'owns', service, table }),

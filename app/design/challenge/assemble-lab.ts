@@ -83,12 +83,12 @@ export function assembleDesignLab(design: PreparedDesign, scenario?: string): La
   const { challenge, system, scenarios } = design
   const { id, spec, library } = challenge
   const trial = spec.trials[scenarios.find((item) => item.id === scenario)?.trial ?? '']
-  const usesServer = trial?.overlappingTransactions ?? false
+  const holdsCommits = trial?.overlappingTransactions ?? false
   const setup: Omit<ChallengeLabSetup, 'challenge'> = {
     platform: challengePlatform,
     system,
     scenarios,
-    usesServer,
+    holdsCommits,
     salt: deriveSalt(design.files),
   }
   const files: Record<string, string> = {

@@ -285,8 +285,8 @@ export interface ChallengeLabSetup {
   readonly platform: ChallengePlatform
   readonly system: ResolvedSystem
   readonly scenarios: readonly TrialScenario[]
-  /** Whether the databases run on a PostgreSQL server. */
-  readonly usesServer: boolean
+  /** Whether every write stays uncommitted for a moment, so that its rival can read. */
+  readonly holdsCommits: boolean
   /** A hash of the design's code, from which the workload derives unrecordable values. */
   readonly salt?: number
 }

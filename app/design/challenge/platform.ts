@@ -31,7 +31,6 @@ export const challengePlatform: ChallengePlatform = {
     rowMs: 0.05,
     examinedRowMs: 0.02,
     pageMs: 0.2,
-    overlapsRoundTrips: true,
     replicationDelayMs: 20,
     storageKb: 512,
   },

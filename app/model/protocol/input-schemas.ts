@@ -212,9 +212,9 @@ const liveInputSchema = z.discriminatedUnion('kind', [
 const liveRecordingSchema = z.strictObject({
   kind: z.literal('live'),
   program: z.optional(
-    z.strictObject({
+    // Stored recordings also have the key `usesServer`, which is ignored.
+    z.object({
       service: name,
-      usesServer: z.boolean(),
       handlers: z.optional(z.array(z.string())),
     }),
   ),

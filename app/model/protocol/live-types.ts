@@ -21,7 +21,7 @@ export const liveLimits = {
 export interface LiveOptions extends Pick<LiveRecording, 'checks' | 'views' | 'routes'> {
   readonly hasFixedDate: boolean
   /** The service that an outside program replaces. */
-  readonly program?: Omit<ReplacedService, 'usesServer'>
+  readonly program?: ReplacedService
 }
 
 /** The lab process gives an input its time. */

@@ -55,8 +55,6 @@ export interface ProgramResult {
   readonly hasStalledCaller: boolean
   /** How often it reached each kind of crash point, such as `commit`. */
   readonly crashPointCounts: Readonly<Record<string, number>>
-  /** Whether a statement waited long because the embedded database has one connection. */
-  readonly hasWaitedForEmbeddedDatabase: boolean
   /** The first error with which Orrery refused something that a real server supports. */
   readonly refusedFeature?: string
 }

@@ -840,9 +840,8 @@ export interface LabSpec {
    * page count from the `{ pages }` payload of `execute` events. A statement that writes several
    * rows is charged for an estimate of the distinct pages instead of for every access.
    *
-   * `sessions` runs the lab on a local PostgreSQL server, with the given number of connections per
-   * instance. Transactions then run concurrently, wait for each other's locks, and can lose
-   * updates. Without `sessions`, the built-in PostgreSQL runs one transaction at a time.
+   * `sessions` is the number of connections in the pool of each instance's `db`. The default is 4.
+   * With 1, all statements of an instance share one session.
    *
    * `maxConnections` limits the connections of all `pg` clients to one database. The default is
    * 100.
@@ -859,18 +858,13 @@ export interface LabSpec {
     controlMs?: number
     /** The cost of each row that is inserted, updated, or deleted, including in a function. */
     writtenRowMs?: number
-    /** The cost of each row or index entry that a scan reads. It does not apply on a server. */
+    /** The cost of each row or index entry that a scan reads. */
     examinedRowMs?: number
     /**
      * The cost of each further statement that accesses a table inside a function, a `do` block, a
-     * trigger, or a foreign key check. It does not apply on a server.
+     * trigger, or a foreign key check.
      */
     nestedStatementMs?: number
-    /**
-     * If true, the time in which an open transaction waits for its client is deducted from the
-     * statements that queue behind it, so that round trips do not reduce the throughput.
-     */
-    overlapsRoundTrips?: boolean
     /** When the rows of a database reach this size, writes that add data fail with `53100`. */
     storageKb?: number
     /**
@@ -1269,8 +1263,6 @@ export interface ExtendedQuery {
 /** The service that an outside program replaces. */
 export interface ReplacedService {
   service: string
-  /** Whether its database is on a PostgreSQL server. */
-  usesServer: boolean
   /** Its handlers of SDK calls, which the program serves as `POST /NAME`. */
   handlers?: string[] | undefined
 }

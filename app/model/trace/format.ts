@@ -115,6 +115,12 @@ export const EventKind = {
   /** A chunk reaches its receiver. parent = the chunk row; value = the call row. */
   read: 27,
 
+  /**
+   * A statement begins to wait for a lock in the database. name = SQL; payload = a phrase that names
+   * the lock and its holder; parent = the query row.
+   */
+  block: 28,
+
   sleep: 30,
   wake: 31,
   /** An instance requests CPU time. value = µs. */

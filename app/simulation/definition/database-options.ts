@@ -5,10 +5,8 @@ import { listReadReplicaNames } from '../../model/trace/fault-target-names.ts'
 import type { DatabaseCostsUs } from '../postgres/session-types.ts'
 import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
 
-/**
- * The maximum number of connections per instance. More would compete for few CPUs, and the server
- * allows 400 in total.
- */
+/** The number of connections of each instance's `db`, unless the lab sets `sessions`. */
+export const defaultPoolSize = 4
 const maxSessions = 50
 /** Each read replica is a PostgreSQL instance in the memory of the lab process. */
 const maxReadReplicas = 5
@@ -25,7 +23,7 @@ const durationOptions = [
 /** Returns the message for the first invalid option, or null. */
 export function findDatabaseOptionProblem({ database }: LabSpec): string | null {
   const options = database ?? {}
-  const { sessions = 1, pageMs = 0, maxConnections = 1, storageKb = 1 } = options
+  const { sessions = 1, maxConnections = 1, storageKb = 1 } = options
   if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions)
     return `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
   if (!Number.isSafeInteger(maxConnections) || maxConnections < 1)
@@ -37,11 +35,6 @@ export function findDatabaseOptionProblem({ database }: LabSpec): string | null 
   }
   if (!(Number.isFinite(storageKb) && storageKb > 0))
     return `database.storageKb must be a finite number greater than 0, but is ${storageKb}.`
-  const { overlapsRoundTrips = false } = options
-  if (typeof overlapsRoundTrips !== 'boolean')
-    return `database.overlapsRoundTrips must be true or false, but is ${overlapsRoundTrips}.`
-  if (pageMs > 0 && options.sessions !== undefined)
-    return 'database.pageMs requires the built-in PostgreSQL, but database.sessions selects a server. Remove one of the two options.'
   return null
 }
 
@@ -57,7 +50,6 @@ export const getDatabaseCosts = ({ database = {} }: LabSpec): DatabaseCostsUs =>
   controlUs: toOptionalUs(database.controlMs),
   writtenRowUs: toOptionalUs(database.writtenRowMs),
   nestedStatementUs: toOptionalUs(database.nestedStatementMs),
-  overlapsRoundTrips: database.overlapsRoundTrips,
 })
 
 /**

@@ -13,7 +13,6 @@ const labDatabaseOptions = [
   'writtenRowMs',
   'examinedRowMs',
   'nestedStatementMs',
-  'overlapsRoundTrips',
   'storageKb',
   'readReplicas',
   'replicationDelayMs',

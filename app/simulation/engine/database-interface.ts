@@ -6,7 +6,6 @@
 import type { TransactionOverlap } from '../../model/protocol/race-types.ts'
 import type { RunWarning } from '../../model/protocol/run-types.ts'
 import type { OverlapOptions, PageRows, StatementAccesses } from '../../model/sdk/orrery.d.ts'
-import type { TraceReader } from '../../model/trace/reader.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { EventDeferredByPause, ScheduledEvent } from './scheduler/scheduled-event.ts'
 
@@ -61,10 +60,10 @@ export interface SimulationDatabaseApi {
   /** Delays some commits of a database, as an `overlap` fault specifies. */
   delayCommits(name: string, options: OverlapOptions, endUs: number): void
   /**
-   * Makes a held commit visible at once and delays only its response. The run then has the delays
-   * of a race test without its races.
+   * Runs one transaction at a time, and delays only the response of a held commit. The run then has
+   * the delays of a race test without its races.
    */
-  holdsOnlyResponses?: boolean
+  removeRaces?(): void
   /**
    * Breaks a crashed database's connections and rolls back open transactions. `row` is the crash.
    */
@@ -87,8 +86,8 @@ export interface SimulationDatabaseApi {
    */
   hasMetOutage?(instance: ServiceInstance): boolean
   /** Returns the warnings for a run that ended at `endUs`. */
-  listWarnings(endUs: number, trace: TraceReader): RunWarning[]
-  /** Returns the databases in which transactions could have overlapped. */
+  listWarnings(endUs: number): RunWarning[]
+  /** Returns the databases in which transactions could race. */
   listOverlaps(endUs: number): TransactionOverlap[]
 }
 

@@ -19,13 +19,11 @@ export class ConnectionSlots {
     this.#limit = limit
   }
 
-  /** Sets the result or the error of a `connect` job. */
-  admit(job: DatabaseJob): void {
+  /** Takes a slot for a `connect` job. If none is free, it fails the job and returns false. */
+  admit(job: DatabaseJob): boolean {
     if (this.#sessions.size >= this.#limit) job.error = tooManyClientsError
-    else {
-      this.#sessions.add(job.session)
-      job.result = { rows: [], rowCount: 0 }
-    }
+    else this.#sessions.add(job.session)
+    return job.error === null
   }
 
   release(session: DbSession): void {

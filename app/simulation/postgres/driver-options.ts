@@ -1,17 +1,16 @@
 /** The work that accompanies a statement of a `pg` client. It has no events and no cost. */
+import type { LoginSettings } from './wire/cluster-interface.ts'
 import { type DatabaseErrorFields, PgTransactionStatus } from './wire/response-parser.ts'
 
 export interface DriverOptions {
-  /** SQL that configures a new session. It runs first. */
-  readonly setupSql?: string | undefined
+  /** The defaults of a new session. Only a `connect` job has them. */
+  readonly loginSettings?: LoginSettings | undefined
   /** The whole text of the query. If it has a syntax error, the statement does not run. */
   readonly script?: string | undefined
   /** The error that PostgreSQL would report for the query. The statement does not run. */
   readonly rejection?: DatabaseErrorFields | undefined
   /** The name under which the session prepares the statement, once. */
   readonly name?: string | undefined
-  /** SQL that runs after the statement has succeeded, to restore the session's defaults. */
-  readonly restoreSql?: string | undefined
   readonly encoding?: StatementEncoding | undefined
   /** A statement that is only parsed, to learn the types of its parameters and columns. */
   readonly describe?: { readonly sql: string; readonly types: readonly number[] } | undefined
@@ -48,12 +47,11 @@ export const abortTransactionSql = 'select 1/0'
  * that prevents the statement from running, or null. `status` is a {@link PgTransactionStatus}.
  */
 export function* screenDriverStatement(
-  { setupSql, script, rejection }: DriverOptions,
+  { script, rejection }: DriverOptions,
   status: number,
 ): Generator<DriverCommand, DatabaseErrorFields | null, DatabaseErrorFields | null> {
   const isOpen = status === PgTransactionStatus.open
   let error = rejection ?? null
-  if (setupSql !== undefined) yield { kind: 'query', sql: setupSql }
   if (script !== undefined) {
     // PostgreSQL checks the syntax of all statements before it refuses to prepare more than one.
     // That refusal has no position, and the savepoint keeps it from failing the transaction.

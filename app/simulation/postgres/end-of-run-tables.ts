@@ -5,7 +5,7 @@ import {
   type LazyTableRows,
   materializeServiceTableRows,
   type RowsByServiceTable,
-} from './embedded/read-tables.ts'
+} from './tables/read-tables.ts'
 
 /** A database whose tables can be read unless its backend has terminated. */
 interface Source {

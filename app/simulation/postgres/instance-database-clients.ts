@@ -180,13 +180,10 @@ export class DatabaseClients {
     return this.#createDisconnect(instance, row)
   }
 
-  /**
-   * Returns the job that closes an instance's session. The instance can open a new session later.
-   */
-  closeSession(instance: ServiceInstance, row: number): PendingStatement {
-    const disconnect = this.#createDisconnect(instance, row)
+  /** Forgets the session that a crash of the database has ended. The instance can open another. */
+  closeSession(instance: ServiceInstance): void {
+    this.session(instance).isOpen = false
     this.#sessions.delete(instance)
-    return disconnect
   }
 
   #createDisconnect(instance: ServiceInstance, row: number): PendingStatement {

@@ -1,8 +1,8 @@
 /** Keeps the page accesses of a displayed run for its views, outside the trace. */
 import type { PageRows, StatementAccesses } from '../../model/sdk/orrery.d.ts'
-import { listRowPages } from './embedded/list-row-pages.ts'
-import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
+import { DatabaseActor } from './backends/database-actor.ts'
 import type { PendingStatement } from './pending-statement.ts'
+import { listRowPages } from './tables/list-row-pages.ts'
 
 /** A view cannot draw more records than this. */
 const maxStatements = 20_000
@@ -26,7 +26,7 @@ export class PageHistory {
   /** Queries the database, so call this only after the final tables have been read. */
   listRowPages(service: string, table: string, where: string, params: unknown[]): PageRows[] {
     const job = this.#latest.get(service)
-    if (!(job?.database instanceof EmbeddedDatabaseActor)) return []
-    return listRowPages(job.database.connection, job.session.service, table, where, params)
+    if (!(job?.database instanceof DatabaseActor)) return []
+    return listRowPages(job.database.owner, job.session.service, table, where, params)
   }
 }

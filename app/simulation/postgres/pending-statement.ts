@@ -1,19 +1,13 @@
 import type { ServiceInstance } from '../engine/instances/instance.ts'
+import type { DatabaseActor } from './backends/database-actor.ts'
 import type { DatabaseHealth } from './database-fault-state.ts'
 import type { DriverOptions } from './driver-options.ts'
-import type { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import type { ReadReplica } from './replication/read-replica.ts'
-import type { ServerDatabaseActor } from './server/simulated-database.ts'
 import type { DatabaseJob, DatabaseJobKind, DbSession, DbTransaction } from './session-types.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
-/** An embedded database with one connection, or a server database with several. */
-export type PrimaryDatabaseActor =
-  | EmbeddedDatabaseActor<PendingStatement>
-  | ServerDatabaseActor<PendingStatement>
-
-export type AnyDatabaseActor = PrimaryDatabaseActor | ReadReplica<PendingStatement>
+export type AnyDatabaseActor = DatabaseActor<PendingStatement> | ReadReplica<PendingStatement>
 
 /** A statement in transit between an instance and its database, with the engine's bookkeeping. */
 export interface PendingStatement extends DatabaseJob {

@@ -1,17 +1,27 @@
-import type { EmbeddedDatabaseActorState } from './embedded/simulated-database.ts'
-import type { PostgresServerControl } from './server/server-interface.ts'
-import type { PostgresTransport } from './wire/transport-interface.ts'
+import type { TableDefinition } from '../../model/trace/format.ts'
+import type { TableTextSnapshot } from './tables/read-tables.ts'
+import type { CachedSchema } from './tables/schema-cache.ts'
+import type { PostgresCluster } from './wire/cluster-interface.ts'
+
+/** What a database contains when a run begins. */
+export interface InitialDatabaseState {
+  /** The applied migrations, identified by `getMigrationKey`. */
+  readonly applied: ReadonlySet<string>
+  readonly tables: readonly TableTextSnapshot[]
+  readonly tableDefinitions: readonly TableDefinition[]
+  readonly catalogue: CachedSchema
+}
 
 /** A database that has been restored to the snapshot from which runs start. */
 export interface PreparedDatabase {
   readonly name: string
-  readonly port: PostgresTransport
-  readonly state: EmbeddedDatabaseActorState
+  readonly port: PostgresCluster
+  readonly state: InitialDatabaseState
   readonly services: readonly string[]
   readonly isShared: boolean
-  /** Set if the database runs on a real server. In that case, `port` is the owner's connection. */
-  readonly server?: PostgresServerControl | undefined
-  /** The read replicas, which are always embedded. The host adds them after it prepares them. */
+  /** The number of connections of each instance's `db`. */
+  readonly poolSize: number
+  /** The read replicas. The host adds them after it prepares them. */
   replicas?: readonly PreparedDatabase[]
   /** Whether the services read transaction IDs. The host sets it together with the replicas. */
   exposesTransactionIds?: boolean | undefined

@@ -28,8 +28,6 @@ export class DbSession {
   readonly isDriver: boolean
   /** The read replica to which a `pg` client is connected, or undefined for the primary. */
   replica: string | undefined
-  /** The `processID` of a `pg` client. The session of `db` has one that no client has. */
-  processId = 1
   /** The messages that the client has not taken yet, or null if it does not want them. */
   asynchronousMessages: AsynchronousMessage[] | null = null
 
@@ -37,11 +35,6 @@ export class DbSession {
     this.service = service
     this.instance = instance
     this.isDriver = isDriver
-  }
-
-  /** Whether the other session is this one, or another connection of the same instance. */
-  sharesInstanceWith(other: DbSession): boolean {
-    return other === this || ((this.isDriver || other.isDriver) && other.instance === this.instance)
   }
 
   /** The source file that contains the session's statements. */
@@ -65,9 +58,7 @@ export class DbTransaction {
   state: 'waiting' | 'open' | 'over' = 'waiting'
   /** Whether it has written, in which case its commit has a cost. */
   hasWritten = false
-  /** How long it waited for other transactions before it could begin, in µs. */
-  queuedUs = 0
-  /** The timeout that closed its connection. Its later statements fail with this error. */
+  /** The error that closed its connection. Its later statements fail with this error. */
   terminatedBy: DatabaseErrorFields | null = null
 
   constructor(session: DbSession, line: number) {
@@ -81,7 +72,7 @@ export class DbTransaction {
  * - `none`: a single statement.
  * - `migrate`: a script that runs as one transaction, once per database.
  * - `gone`: the instance has disconnected, so its unfinished work is rolled back.
- * - `connect`: a `pg` client opens its session. The host responds without involving the actor.
+ * - `connect`: a `pg` client opens its session.
  */
 export type DatabaseJobKind =
   | 'none'
@@ -109,8 +100,6 @@ export interface DatabaseJob {
   result: QueryResult | null
   error: DatabaseErrorFields | null
   costUs: number
-  /** How much earlier the job finishes, because its work overlapped with a round trip. */
-  overlappedUs?: number
   /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
   /** The table of which the job examined the most rows. */
@@ -119,8 +108,6 @@ export interface DatabaseJob {
   relations?: readonly RelationAccesses[]
   /** The rows that the job wrote, if the run records row changes. */
   writtenRows?: readonly RowChangeNotice[]
-  /** The notifications that the job committed. */
-  notifications?: readonly PgNotification[]
   /** Whether the job committed a write. */
   hasCommitted?: boolean
   /** Whether a response has already been sent, regardless of what later happens to the job. */
@@ -141,6 +128,18 @@ export function chargeCommit(job: DatabaseJob, { commitUs }: DatabaseCostsUs): v
 /** Abandons a job whose instance will receive no response. */
 export function abandonDatabaseJob({ transaction }: DatabaseJob): void {
   if (transaction !== null) transaction.state = 'over'
+}
+
+/** The lock for which a statement waits. */
+export interface LockWait {
+  /** A phrase such as "a row of accounts". */
+  readonly lock: string
+  readonly isAdvisory: boolean
+  /** The sessions that hold the lock or are ahead in its queue, with their open transactions. */
+  readonly holders: readonly {
+    readonly session: DbSession
+    readonly transaction: DbTransaction | null
+  }[]
 }
 
 /** The engine functions that a database actor uses. */
@@ -166,9 +165,13 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
    * `gone`.
    */
   respond(job: J): void
-  /** Whether a fault may hold the commit of this standalone statement on a server. */
+  /** Sends notifications to the client of `job`. `sender` is the job that caused them. */
+  notify?(job: J, notifications: readonly PgNotification[], sender: J): void
+  /** Reports that a job has begun to wait for a lock. */
+  blocked?(job: J, wait: LockWait): void
+  /** Whether a fault may hold the commit of this standalone statement. */
   mayHoldCommit?(job: J): boolean
-  /** Called before a server commits a write. Returns the time until it may do so, in µs. */
+  /** Called before the database commits a write. Returns the time until it may do so, in µs. */
   holdCommit?(job: J): number
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: DatabaseTimeoutHost<J>
@@ -182,7 +185,7 @@ export interface DatabaseTimeoutHost<J extends DatabaseJob> {
   getSlowdownFactor(job: J): number
   /** Creates a `gone` job that rolls back the transaction to which `job` belongs. */
   createRollback(job: J): J
-  /** Reports that a timeout has closed the connection on which `job` was sent. */
+  /** Reports that the database has closed the connection on which `job` was sent. */
   onTerminated?(job: J, error: DatabaseErrorFields): void
 }
 
@@ -203,8 +206,6 @@ export interface DatabaseCostsUs {
   readonly examinedRowUs?: number | undefined
   /** The cost per further statement that runs inside a statement and accesses a table. */
   readonly nestedStatementUs?: number | undefined
-  /** Whether other statements use the time in which a transaction waits for its client. */
-  readonly overlapsRoundTrips?: boolean | undefined
 }
 
 /** A committed row change. This is the trace's `RowChange` without its event. */

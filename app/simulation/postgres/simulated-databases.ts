@@ -3,7 +3,6 @@ import type { RunWarning } from '../../model/protocol/run-types.ts'
 import type { OverlapOptions } from '../../model/sdk/orrery.d.ts'
 import { databaseTargetPrefix, parseDatabaseTarget } from '../../model/trace/fault-target-names.ts'
 import { EventKind, type TableRowChange } from '../../model/trace/format.ts'
-import type { TraceReader } from '../../model/trace/reader.ts'
 import {
   getInstanceDatabaseName,
   type SimulationDatabaseApi,
@@ -17,6 +16,8 @@ import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
+import { DatabaseActor } from './backends/database-actor.ts'
+import { describeLockWait } from './backends/lock-waits.ts'
 import {
   connectionLostError,
   connectionResetError,
@@ -27,17 +28,12 @@ import {
 } from './database-fault-state.ts'
 import { DatabasePartitions } from './database-partitions.ts'
 import { canceledStatementError } from './driver-options.ts'
-import { type CommittedRowListener, RowChangeLog } from './embedded/change-log.ts'
-import { createTableLocator } from './embedded/read-tables.ts'
-import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import { EndOfRunTableReader } from './end-of-run-tables.ts'
 import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
-import { NotificationHub } from './notification-hub.ts'
 import { PageHistory } from './page-history.ts'
 import {
   getStatementName,
   type PendingStatement,
-  type PrimaryDatabaseActor,
   type StatementRequest,
 } from './pending-statement.ts'
 import {
@@ -50,8 +46,6 @@ import { CommitDelay } from './races/commit-delay.ts'
 import { CommitScheduler } from './races/commit-scheduler.ts'
 import { ReadReplica } from './replication/read-replica.ts'
 import { ReplicaSet } from './replication/replica-set.ts'
-import { ReplicaStore } from './replication/replica-store.ts'
-import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {
   abandonDatabaseJob,
   type CommittedRowChange,
@@ -61,10 +55,11 @@ import {
   type DatabaseTimeoutHost,
   type DbSession,
   DbTransaction,
+  type LockWait,
 } from './session-types.ts'
 import { StorageLimit } from './storage-limit.ts'
-import { findWaitWarnings } from './waits/find-wait-warnings.ts'
-import { ConnectionWaitLog } from './waits/wait-log.ts'
+import { type CommittedRowListener, RowChangeLog } from './tables/change-log.ts'
+import { createTableLocator } from './tables/read-tables.ts'
 import { isBinaryParam } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, PgNotification, QueryResult } from './wire/response-parser.ts'
 import { WriteLog } from './write-log.ts'
@@ -88,18 +83,8 @@ export interface SimulatedDatabasesOptions {
   readonly owners: ReadonlyMap<string, string>
 }
 
-/** A statement fails after it has waited this long for another request's transaction. */
-const lockTimeoutUs = 10_000_000
-/**
- * The limit for waiting on a transaction of the same request. Usually the transaction's callback
- * awaits the statement, which is a deadlock. If the statement merely runs concurrently, the
- * callback ends soon.
- */
-const ownLockTimeoutUs = 1_000_000
-/** The SQLSTATE for a statement that waits for its own enclosing transaction. */
-const activeTransaction = '25001'
-/** Marks the expiry of a timeout that the session has set. */
-const sessionTimer = 'session'
+/** Marks the expiry of a timer that a database has started. */
+const databaseTimer = 'timer'
 /** Marks the arrival of a commit that an `overlap` fault has delayed. */
 const delayedCommit = 'commit'
 const silentCrashWarning =
@@ -122,9 +107,9 @@ function measureParamBytes({ params }: StatementRequest): number {
 const getTargetLane = ({ database }: PendingStatement): number =>
   database instanceof ReadReplica ? database.health.lane : 0
 
-/** Returns the actor of a statement that can wait for a transaction or a lock, or null. */
-const getPrimaryActor = ({ database }: PendingStatement): PrimaryDatabaseActor | null =>
-  database instanceof ReadReplica ? null : database
+/** Returns the actor that executes a statement. */
+const getActor = ({ database }: PendingStatement): DatabaseActor<PendingStatement> =>
+  database instanceof ReadReplica ? database.actor : database
 
 /** Searching a longer backlog for every statement would slow down the run. */
 const maxSearchedCalls = 32
@@ -136,15 +121,6 @@ function findHandler({ instance, request }: PendingStatement): string | null {
     if (call.request === request) return call.method
   }
   return ''
-}
-
-/** Counts the calls of a statement's request that its instance is handling. */
-function countCallsOfRequest({ instance, request }: PendingStatement): number {
-  let count = 0
-  for (let call = instance.calls; call !== null; call = call.next) {
-    if (call.request === request) count++
-  }
-  return count
 }
 
 /**
@@ -174,10 +150,8 @@ export class SimulatedDatabases
   #commitDelays: Map<DatabaseHealth, CommitDelay> | null = null
   /** The scheduler of each primary, by its name. */
   readonly #commits = new Map<string, CommitScheduler>()
-  /** The waits in each embedded primary, by its name. */
-  readonly #waitLogs = new Map<string, ConnectionWaitLog>()
-  readonly #hubs = new Map<string, NotificationHub<PendingStatement>>()
-  holdsOnlyResponses = false
+  /** Whether held and delayed commits take effect at once, and only their responses are late. */
+  #holdsOnlyResponses = false
   /** The primaries. Unlike {@link #databases}, it has no read replicas. */
   readonly #prepared: readonly PreparedDatabase[]
   readonly #keepsHistory: boolean
@@ -208,7 +182,7 @@ export class SimulatedDatabases
   }
 
   #addPrimary(prepared: PreparedDatabase, options: SimulatedDatabasesOptions): void {
-    const { name, port, server, state, services, isShared, replicas = [] } = prepared
+    const { name, state, services, replicas = [] } = prepared
     const { costs, owners, storageKb } = options
     const storage = storageKb === undefined ? undefined : new StorageLimit(storageKb)
     const replicaSet =
@@ -218,25 +192,13 @@ export class SimulatedDatabases
       storage?.add(row, count)
       replicaSet?.log.addRow(schema, table, row, count)
     }
-    const hub = new NotificationHub<PendingStatement>(this.#sendNotifications.bind(this))
-    this.#hubs.set(name, hub)
-    const actorOptions = {
-      getListenSql: hub.getListenSql,
+    const actor = new DatabaseActor<PendingStatement>(prepared, this, {
+      seed: this.#sim.seed,
       copiesAlteredTables: replicaSet !== undefined,
-      dates: Date,
       history: options.history || Boolean(storage || replicaSet || costs.writtenRowUs),
       describesRelations: options.history && options.hasViews !== false,
-      countsStatements: Boolean(costs.nestedStatementUs),
-      ...{ isShared, costs, owners, services, storage, onCommittedRow },
-    }
-    const actor =
-      server === undefined
-        ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
-        : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
-    if (actor instanceof EmbeddedDatabaseActor) {
-      actor.reset(state)
-      this.#waitLogs.set(name, new ConnectionWaitLog())
-    }
+      ...{ costs, owners, storage, onCommittedRow },
+    })
     this.#databases.set(name, { actor, health: new DatabaseHealth(options.maxConnections) })
     this.#commits.set(name, new CommitScheduler(state.applied))
     this.finalTables.add(services, actor)
@@ -263,19 +225,19 @@ export class SimulatedDatabases
       const { name } = prepared
       const health = new DatabaseHealth(maxConnections)
       health.lane = createLane(name)
-      const store = new ReplicaStore(
-        prepared,
-        primary,
-        { costs, owners },
-        {
-          nowUs: () => sim.now,
-          getSlowdownFactor: (job) => this.getSlowdownFactor(job as PendingStatement),
-          warn: this.#warn,
-        },
-      )
       const getReachableUs = (): number =>
         this.#partitions?.getReplicationDepartureUs(primary.name, name, sim.now) ?? sim.now
-      const options = { name, health, primaryHealth, log, store, costs, delayUs, getReachableUs }
+      const options = {
+        prepared,
+        primary,
+        health,
+        primaryHealth,
+        log,
+        costs,
+        owners,
+        delayUs,
+        getReachableUs,
+      }
       const actor = new ReadReplica<PendingStatement>(sim, this, options)
       replicaSet.replicas.push(actor)
       this.#databases.set(name, { actor, health })
@@ -327,18 +289,12 @@ export class SimulatedDatabases
   onStatement(event: ScheduledEvent): boolean {
     const job = event.subject as PendingStatement
     if (job.health.deferIfPaused(event)) return false
-    if (event.value === sessionTimer) {
-      getPrimaryActor(job)?.expire(job)
+    if (event.value === databaseTimer) {
+      getActor(job).expire(job)
       return false
     }
-    if (event.value === delayedCommit) {
-      // The connection was lost during the delay, so the transaction has been rolled back.
-      if (job.isAnswered || !job.session.isOpen) return false
-    } else if (event.value !== null) {
-      // This event is the timeout of a wait, which may already have ended.
-      this.#expireWait(job, event.value === 'own')
-      return false
-    }
+    // If the connection was lost during the delay, the transaction has been rolled back.
+    if (event.value === delayedCommit && (job.isAnswered || !job.session.isOpen)) return false
     if (job.session.isDriver && job.health.isUnreachable) {
       this.#retransmit(job, ScheduledActionCode.statement)
       return false
@@ -356,8 +312,7 @@ export class SimulatedDatabases
       this.#reject(job, isCutOff ? createTransactionCrashError() : createDatabaseDownError())
       return false
     }
-    if (job.control === 'connect') {
-      job.health.slots.admit(job)
+    if (job.control === 'connect' && !job.health.slots.admit(job)) {
       this.executed(job)
       this.respond(job)
       return false
@@ -369,17 +324,7 @@ export class SimulatedDatabases
       this.respond(job)
       return false
     }
-    this.#hubs.get(job.databaseName)?.start(job)
-    if (this.#commitDelays !== null && this.#tryDelayCommit(job)) return false
-    if (job.database instanceof EmbeddedDatabaseActor && job.database.isBusy)
-      this.#waitLogs.get(job.databaseName)!.recordWaiting(job, this.#sim.now)
-    // A server and a replica execute a statement as soon as it arrives.
-    this.executing(job)
-    job.database.arrive(job)
-    const holder = getPrimaryActor(job)?.blockedBy(job) ?? null
-    if (holder === null) return false
-    if (this.#isSameRequest(holder, job)) this.#limitWait(job, ownLockTimeoutUs, 'own')
-    else this.#limitWait(job, lockTimeoutUs, 'other')
+    if (this.#holdsOnlyResponses || !this.#tryDelayCommit(job)) job.database.arrive(job)
     return false
   }
 
@@ -390,7 +335,11 @@ export class SimulatedDatabases
     retransmitWhile(sim, () => job.health.isUnreachable, arrive)
   }
 
-  readonly #openers = new WeakMap<DbTransaction, number>()
+  removeRaces(): void {
+    this.#holdsOnlyResponses = true
+    for (const { actor } of this.#databases.values())
+      if (actor instanceof DatabaseActor) actor.serializeTransactions()
+  }
 
   delayCommits(name: string, options: OverlapOptions, endUs: number): void {
     this.#commits.get(this.#resolveName(name))?.addFault(options)
@@ -402,7 +351,7 @@ export class SimulatedDatabases
 
   #tryDelayCommit(job: PendingStatement): boolean {
     const sim = this.#sim
-    const delay = this.#commitDelays!.get(job.health)
+    const delay = this.#commitDelays?.get(job.health)
     if (!delay?.selects(job, sim.now)) return false
     const { row, request } = job
     this.#recordDelay(job, delay.delayUs)
@@ -417,47 +366,20 @@ export class SimulatedDatabases
   }
 
   mayHoldCommit(job: PendingStatement): boolean {
-    return !this.holdsOnlyResponses && this.#commits.get(job.databaseName)!.mayHold(job)
+    return !this.#holdsOnlyResponses && this.#commits.get(job.databaseName)!.mayHold(job)
   }
 
   holdCommit(job: PendingStatement): number {
-    if (this.holdsOnlyResponses) return 0
+    if (this.#holdsOnlyResponses) return 0
     const commits = this.#commits.get(job.databaseName)!
     const holdUs = commits.takeHoldUs(job)
     if (holdUs > 0) this.#recordDelay(job, holdUs)
     return Math.max(holdUs, commits.windowUs)
   }
 
-  #isSameRequest(holder: DbTransaction, job: PendingStatement): boolean {
-    return (
-      holder.session.sharesInstanceWith(job.session) && this.#openers.get(holder) === job.request
-    )
-  }
-
-  #limitWait(job: PendingStatement, us: number, kind: 'own' | 'other'): void {
-    const { now, scheduler } = this.#sim
-    scheduler.add(now + us, ScheduledActionCode.statement, null, job, kind, job.row, job.request)
-  }
-
-  /** Fails a statement that is still waiting for a transaction when its time limit expires. */
-  #expireWait(job: PendingStatement, wasSameRequest: boolean): void {
-    if (!(job.database instanceof EmbeddedDatabaseActor)) return
-    const holder = job.database.blockedBy(job)
-    if (holder === null) return
-    // A client's retry has the request number of its first attempt, but it is not a deadlock.
-    const isRetry =
-      wasSameRequest &&
-      job.instance.meter !== null &&
-      (!this.#isSameRequest(holder, job) || countCallsOfRequest(job) > 1)
-    if (isRetry) this.#limitWait(job, lockTimeoutUs - ownLockTimeoutUs, 'other')
-    else job.database.failWaitingJob(job, wasSameRequest ? activeTransaction : undefined)
-  }
-
   /** Creates a transaction for the code that is currently running. */
   begin(instance: ServiceInstance, line: number, session?: DbSession): DbTransaction {
-    const transaction = new DbTransaction(session ?? this.#clients.session(instance), line)
-    if (this.#sim.request !== 0) this.#openers.set(transaction, this.#sim.request)
-    return transaction
+    return new DbTransaction(session ?? this.#clients.session(instance), line)
   }
 
   openSession(instance: ServiceInstance, listener: SessionListener): DbSession {
@@ -479,23 +401,23 @@ export class SimulatedDatabases
   }
 
   /**
-   * A statement is executed at once and then takes virtual time, as with `pg_sleep`. If it has
+   * A statement that does not wait is executed at once and then takes virtual time. If it has
    * committed a write, the cancellation comes too late, which PostgreSQL also permits.
    */
   #cancel(job: PendingStatement): void {
     if (job.isAnswered || job.health.pausedBy.size > 0) return
-    if (getPrimaryActor(job)?.cancelWait(job, canceledStatementError)) return
+    if (getActor(job).cancelWait(job, { ...canceledStatementError })) return
     if (job.control !== 'none' || job.result === null || job.hasCommitted) return
     job.result = null
     job.error = canceledStatementError
     job.hasFinishedEarly = true
-    job.database.finished(job)
+    getActor(job).finished(job)
   }
 
   onFinished(event: ScheduledEvent): boolean {
     const job = event.subject as PendingStatement
     if (job.hasFinishedEarly || job.health.deferIfPaused(event)) return false
-    job.database.finished(job)
+    getActor(job).finished(job)
     return false
   }
 
@@ -560,6 +482,10 @@ export class SimulatedDatabases
     this.#clients.forgetDriverSession(job)
     job.health.slots.release(job.session)
     job.database.arrive(job)
+    // The session of `db` can also have connections to read replicas.
+    if (job.session.isDriver) return
+    for (const replica of this.#replicaSets.get(job.databaseName)?.replicas ?? [])
+      replica.arrive(job)
   }
 
   disconnect(instance: ServiceInstance, row: number): void {
@@ -627,7 +553,7 @@ export class SimulatedDatabases
   abortConnections(name: string, row: number): void {
     const { actor } = this.#databases.get(this.#resolveName(name))!
     // This includes the statements of instances that have crashed, which no client is waiting for.
-    actor.dropWaiting()
+    actor.crash()
     if (actor instanceof ReadReplica) {
       for (const job of this.#clients.listUnanswered(actor)) this.#interrupt(job)
       for (const instance of this.#clients.listDriverInstances())
@@ -639,7 +565,7 @@ export class SimulatedDatabases
         if (!job.isAnswered && job.database === actor) this.#interrupt(job)
       }
       this.#breakDriverSessions(instance, row)
-      actor.arrive(this.#clients.closeSession(instance, row))
+      this.#clients.closeSession(instance)
     }
   }
 
@@ -681,7 +607,7 @@ export class SimulatedDatabases
   wipe(name: string, row: number): void {
     this.abortConnections(name, row)
     if (this.#rewind(this.#resolveName(name), row)) return
-    const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
+    const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore. Use a smaller database, or a crash that keeps the disk.`
     this.#sim.end({ code: 'database', message })
   }
 
@@ -689,13 +615,15 @@ export class SimulatedDatabases
   #rewind(name: string, row: number): boolean {
     const { actor } = this.#databases.get(name)!
     if (actor instanceof ReadReplica) return actor.rebuild()
-    const { port, state } = this.#prepared.find((database) => database.name === name)!
-    if (!(actor instanceof EmbeddedDatabaseActor) || !port.rewind(this.#sim.now)) return false
-    this.#keepChanges(actor.wipe(state), row)
-    this.#waitLogs.get(name)!.recordReset(this.#sim.now)
+    const changes = actor.wipe()
+    if (changes === null) return false
+    this.#keepChanges(changes, row)
     const replicaSet = this.#replicaSets.get(name)
     replicaSet?.log.restart()
-    return replicaSet?.replicas.every((replica) => replica.rebuild()) ?? true
+    return (replicaSet?.replicas ?? []).every((replica) => {
+      this.abortConnections(replica.name, row)
+      return replica.rebuild()
+    })
   }
 
   /** Fails a statement on behalf of a database that has crashed. */
@@ -716,7 +644,7 @@ export class SimulatedDatabases
 
   blockedBy(instance: ServiceInstance): string {
     for (const job of this.#clients.waiting(instance)) {
-      const reason = getPrimaryActor(job)?.waitingFor(job) ?? null
+      const reason = getActor(job).waitingFor(job)
       if (reason !== null)
         return `The statement at ${formatFileAndLine(instance.program, job.line)} ${reason}.`
     }
@@ -738,26 +666,19 @@ export class SimulatedDatabases
 
   isStandby(instance: ServiceInstance): boolean {
     return [...this.#clients.waiting(instance)].some((job) =>
-      getPrimaryActor(job)?.isWaitingForAdvisoryLock(job),
+      getActor(job).isWaitingForAdvisoryLock(job),
     )
   }
 
-  listWarnings(endUs: number, trace: TraceReader): RunWarning[] {
-    const waitWarnings = [...this.#waitLogs].flatMap(([name, log]) => {
-      const { analyzer } = this.#commits.get(name)!
-      const overlapTarget = databaseTargetPrefix + name
-      return findWaitWarnings(log, { trace, analyzer, endUs, overlapTarget })
-    })
-    const others = [...this.#databases.values()].flatMap(({ actor }) =>
-      actor instanceof ReadReplica ? [] : actor.getWarnings(endUs),
+  listWarnings(endUs: number): RunWarning[] {
+    return [...this.#databases.values()].flatMap(({ actor }) =>
+      (actor instanceof ReadReplica ? actor.actor : actor).getWarnings(endUs),
     )
-    return [...waitWarnings, ...others]
   }
 
   listOverlaps(endUs: number): TransactionOverlap[] {
     return [...this.#commits].flatMap(([database, commits]) => {
-      const { actor } = this.#databases.get(database)!
-      const score = actor instanceof EmbeddedDatabaseActor ? actor.overlaps.score : 0
+      const { score } = commits.overlaps
       const found = commits.listConflicts(endUs)
       const { statements } = commits
       return score === 0 && found.conflicts.length === 0
@@ -791,19 +712,32 @@ export class SimulatedDatabases
     }
     if (this.writeLog !== null) this.#keepWrites(job)
     if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
-    const durationUs = job.costUs * this.getSlowdownFactor(job)
-    this.#waitLogs.get(databaseName)?.recordExecuted(job, sim.recorder.count, sim.now, durationUs)
-    const commits = this.#commits.get(databaseName)
-    commits?.record(job, sim.now, row, sim.recorder.count, findHandler(job))
-    if (commits && this.holdsOnlyResponses && job.hasCommitted)
-      job.costUs +=
-        Math.max(commits.takeHoldUs(job), commits.windowUs) / this.getSlowdownFactor(job)
-    const { fatal } = job.database
+    this.#recordForRaceTests(job)
+    const { fatal } = getActor(job)
     if (fatal === null) return
     const { session, instance } = job
     const { file, line } = locateLine(instance.program, job.line)
     const message = `The database of ${session.service} terminated while it was executing the statement at ${file}:${line}: ${fatal}.`
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
+  }
+
+  #recordForRaceTests(job: PendingStatement): void {
+    const { now, recorder } = this.#sim
+    const commits = this.#commits.get(job.databaseName)
+    if (commits === undefined) return
+    const isOverlapping = getActor(job).overlapsTransaction(job)
+    commits.record(job, now, job.row, recorder.count, findHandler(job), isOverlapping)
+    if (!this.#holdsOnlyResponses || !job.hasCommitted) return
+    const delay = this.#commitDelays?.get(job.health)
+    const delayUs = delay?.selects(job, now) ? delay.delayUs : 0
+    const holdUs = delayUs + Math.max(commits.takeHoldUs(job), commits.windowUs)
+    job.costUs += holdUs / this.getSlowdownFactor(job)
+  }
+
+  blocked(job: PendingStatement, wait: LockWait): void {
+    const { instance, nameId, row, request } = job
+    this.#sim.record(EventKind.block, instance.lane, getTargetLane(job), nameId, 0, row, request, 0)
+    this.#sim.payload(describeLockWait(wait))
   }
 
   #keepWrites(job: PendingStatement): void {
@@ -831,7 +765,7 @@ export class SimulatedDatabases
     if (instance.meter !== null || isReplicated)
       sim.metrics.count(`database/${databaseName}.busyMs`, us / 1000)
     sim.scheduler.add(
-      sim.now + Math.max(0, us - (job.overlappedUs ?? 0)),
+      sim.now + us,
       ScheduledActionCode.finished,
       null,
       job,
@@ -848,7 +782,7 @@ export class SimulatedDatabases
       ScheduledActionCode.statement,
       null,
       job,
-      sessionTimer,
+      databaseTimer,
       job.row,
       job.request,
     )
@@ -861,10 +795,11 @@ export class SimulatedDatabases
   createRollback(job: PendingStatement): PendingStatement {
     const nameId = this.#sim.recorder.nameOf('rollback')
     const statement = { sql: '', params: null, driverOptions: undefined }
-    return { ...job, ...statement, control: 'gone', transaction: null, nameId }
+    const outcome = { result: null, error: null, hasCommitted: false, pages: 0, writtenRows: [] }
+    return { ...job, ...statement, ...outcome, control: 'gone', transaction: null, nameId }
   }
 
-  #sendNotifications(
+  notify(
     { instance, session, databaseName }: PendingStatement,
     notifications: readonly PgNotification[],
     sender: PendingStatement,
@@ -888,7 +823,6 @@ export class SimulatedDatabases
 
   respond(job: PendingStatement): void {
     if (job.isAnswered) return
-    this.#hubs.get(job.databaseName)?.finish(job)
     job.isAnswered = true
     const sim = this.#sim
     const { instance, request } = job

@@ -1,8 +1,6 @@
-/** The costs that the embedded database and a server compute in the same way. */
-
-import { classifyStatement } from './embedded/classify-statement.ts'
 import type { DatabaseCostsUs, DatabaseJob } from './session-types.ts'
 import { internalPgNoticeCodes } from './sql/bootstrap-sql.ts'
+import { classifyStatement } from './sql/classify-statement.ts'
 import { isTableCopyNotice } from './sql/table-copies.ts'
 import type { RowChangeNotice } from './wire/response-parser.ts'
 

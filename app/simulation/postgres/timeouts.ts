@@ -1,25 +1,17 @@
 /**
- * PostgreSQL's timeout settings in virtual time. PostgreSQL stores the values, so `SET LOCAL`,
- * `RESET`, and savepoints work as usual, but its own timers never run: the simulation reads the
- * values back after each statement and enforces them.
+ * PostgreSQL's timeout settings in virtual time. Its own timers end a wait for a lock or a sleep.
+ * It does not know how long the modeled work of a statement takes, so the simulation times that
+ * and the idle periods that follow it.
  */
 
-import type { SqlStatementInfo } from './embedded/classify-statement.ts'
 import type { DatabaseJob } from './session-types.ts'
-import { createPgError, type DatabaseErrorFields } from './wire/response-parser.ts'
-
-export const pgTimeoutSettingNames = [
-  'statement_timeout',
-  'lock_timeout',
-  'transaction_timeout',
-  'idle_in_transaction_session_timeout',
-  'idle_session_timeout',
-] as const
-
-export type PgTimeoutName = (typeof pgTimeoutSettingNames)[number]
-
-/** Timeouts in µs. A timeout that is absent or 0 is disabled. */
-export type PgTimeoutValues = ReadonlyMap<PgTimeoutName, number>
+import type { SqlStatementInfo } from './sql/classify-statement.ts'
+import type { SessionTimeoutsMs } from './wire/cluster-interface.ts'
+import {
+  createPgError,
+  type DatabaseErrorFields,
+  PgTransactionStatus,
+} from './wire/response-parser.ts'
 
 /** The virtual time at which a timeout expires, and the error that it causes. */
 export interface SqlTimeoutDeadline {
@@ -33,58 +25,48 @@ const createFatalError = (code: string, reason: string): DatabaseErrorFields => 
   message: `terminating connection due to ${reason} timeout`,
 })
 
-const errors = {
-  statement_timeout: createPgError('57014', 'canceling statement due to statement timeout'),
-  lock_timeout: createPgError('55P03', 'canceling statement due to lock timeout'),
-  transaction_timeout: createFatalError('25P04', 'transaction'),
-  idle_in_transaction_session_timeout: createFatalError('25P03', 'idle-in-transaction'),
-} as const
-
-/** Whether the error comes from a timeout that closes the connection. */
-export const isConnectionClosingTimeout = (error: DatabaseErrorFields | null): boolean =>
-  error === errors.transaction_timeout || error === errors.idle_in_transaction_session_timeout
+const errors: Record<keyof SessionTimeoutsMs, DatabaseErrorFields> = {
+  statement: createPgError('57014', 'canceling statement due to statement timeout'),
+  transaction: createFatalError('25P04', 'transaction'),
+  idleInTransaction: createFatalError('25P03', 'idle-in-transaction'),
+  idleSession: createFatalError('57P05', 'idle-session'),
+}
 
 /** The timeout settings of one connection. */
 export class ConnectionTimeouts {
-  #current: PgTimeoutValues = new Map()
-  /** The values outside a transaction, which apply again when a transaction fails. */
-  #session: PgTimeoutValues = this.#current
-  #transactionDeadline: SqlTimeoutDeadline | null = null
-
-  valueUs(name: PgTimeoutName): number {
-    return this.#current.get(name) ?? 0
+  valuesMs: SessionTimeoutsMs = {
+    statement: 0,
+    transaction: 0,
+    idleInTransaction: 0,
+    idleSession: 0,
   }
+  #transactionDeadline: SqlTimeoutDeadline | null = null
+  #isInTransaction = false
 
-  /** Records the values after a statement. They are null if the transaction has failed. */
-  update(values: PgTimeoutValues | null, isInTransaction: boolean, nowUs: number): void {
-    this.#current = values ?? this.#session
-    if (!isInTransaction) this.#session = this.#current
-    const deadline = this.#after('transaction_timeout', nowUs)
+  /** Records the {@link PgTransactionStatus} after a job. */
+  recordStatus(status: number, nowUs: number): void {
+    this.#isInTransaction = status !== PgTransactionStatus.idle
+    const deadline = this.#after('transaction', nowUs)
     // As in PostgreSQL, a new nonzero value does not restart a timer that is already running.
-    const isRunning = isInTransaction && values !== null && deadline !== null
+    const isRunning = status === PgTransactionStatus.open && deadline !== null
     this.#transactionDeadline = isRunning ? (this.#transactionDeadline ?? deadline) : null
   }
 
   /** The deadline of a statement that starts at `startUs`. */
   forStatement(startUs: number): SqlTimeoutDeadline | null {
-    const transaction = this.#transactionDeadline ?? this.#after('transaction_timeout', startUs)
-    return pickEarlier(transaction, this.#after('statement_timeout', startUs))
+    const transaction = this.#transactionDeadline ?? this.#after('transaction', startUs)
+    return pickEarlier(transaction, this.#after('statement', startUs))
   }
 
-  /** The deadline of a statement that started at `startUs` and now begins to wait for a lock. */
-  forLockWait(startUs: number, nowUs: number): SqlTimeoutDeadline | null {
-    return pickEarlier(this.forStatement(startUs), this.#after('lock_timeout', nowUs))
+  /** The deadline of a connection that now begins to wait for its client. */
+  forIdleConnection(nowUs: number): SqlTimeoutDeadline | null {
+    if (!this.#isInTransaction) return this.#after('idleSession', nowUs)
+    return pickEarlier(this.#transactionDeadline, this.#after('idleInTransaction', nowUs))
   }
 
-  /** The deadline of an open transaction that now begins to wait for its client. */
-  forIdleTransaction(nowUs: number): SqlTimeoutDeadline | null {
-    const idle = this.#after('idle_in_transaction_session_timeout', nowUs)
-    return pickEarlier(this.#transactionDeadline, idle)
-  }
-
-  #after(name: keyof typeof errors, fromUs: number): SqlTimeoutDeadline | null {
-    const us = this.valueUs(name)
-    return us > 0 ? { atUs: fromUs + us, error: errors[name] } : null
+  #after(name: keyof SessionTimeoutsMs, fromUs: number): SqlTimeoutDeadline | null {
+    const ms = this.valuesMs[name]
+    return ms > 0 ? { atUs: fromUs + 1000 * ms, error: errors[name] } : null
   }
 }
 
@@ -125,61 +107,3 @@ export const canRunInTransactionBlock = ({ kind, command }: SqlStatementInfo): b
 /** Whether a statement failed only because it cannot run inside a transaction block. */
 export const needsAutocommit = (error: DatabaseErrorFields | null): boolean =>
   error?.code === '25001' || error?.code === '2D000'
-
-const mentionsTimeout = /_timeout/i
-const anyName = new RegExp(String.raw`\b(?:${pgTimeoutSettingNames.join('|')})\b`, 'gi')
-const longestName = Math.max(...pgTimeoutSettingNames.map((name) => name.length))
-
-/** The timeouts that the SQL of a run has named so far. The others are never read back. */
-export class ReferencedTimeoutSettings {
-  readonly names = new Set<PgTimeoutName>()
-
-  addFromText(text: string): void {
-    if (!mentionsTimeout.test(text)) return
-    for (const [name] of text.matchAll(anyName)) this.names.add(name.toLowerCase() as PgTimeoutName)
-  }
-
-  /** A name can also be a parameter, as in `set_config($1, $2, true)`. */
-  addFromJob({ sql, params }: DatabaseJob): void {
-    this.addFromText(sql)
-    if (params === null) return
-    for (const param of params) {
-      if (typeof param === 'string' && param.length <= longestName) this.addFromText(param)
-    }
-  }
-}
-
-const unitsMs = new Map([
-  ['d', 86_400_000],
-  ['h', 3_600_000],
-  ['min', 60_000],
-  ['s', 1_000],
-  ['ms', 1],
-  ['us', 0.001],
-])
-const duration = /^\s*([+-]?)(0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)\s*([a-z]*)\s*$/
-const maxTimeoutMs = 2 ** 31 - 1
-
-/** Parses the value of a timeout setting into milliseconds. Returns null if it is invalid. */
-export function parseTimeoutMs(text: string): number | null {
-  const [, sign, digits = '', unit] = duration.exec(text) ?? []
-  const factor = unitsMs.get(unit || 'ms')
-  if (digits === '' || factor === undefined) return null
-  const exact = (/^0[0-7]+$/.test(digits) ? Number.parseInt(digits, 8) : Number(digits)) * factor
-  // PostgreSQL rounds a half to the nearest even number.
-  const ms = exact % 2 === 0.5 ? Math.floor(exact) : Math.round(exact)
-  return ms > maxTimeoutMs || (sign === '-' && ms > 0) ? null : ms
-}
-
-/** Formats a timeout as `SHOW` does, in the largest unit that divides it. */
-export function formatTimeout(ms: number): string {
-  if (ms === 0) return '0'
-  const [unit, factor] = [...unitsMs].find(([, size]) => ms % size === 0)!
-  return `${ms / factor}${unit}`
-}
-
-/** Converts the rows that `SHOW` returned for a timeout into µs. */
-export function parseShowTimeoutUs([row]: readonly unknown[]): number {
-  const [text] = Object.values(row ?? {})
-  return 1_000 * (parseTimeoutMs(String(text)) ?? 0)
-}

@@ -1,8 +1,8 @@
 /** Records what each statement writes, and which uncommitted writes it can see. */
 import type { StepFlow } from '../../model/protocol/step-recording.ts'
 import type { TableRowChange } from '../../model/trace/format.ts'
-import { classifyStatement } from './embedded/classify-statement.ts'
 import type { CommittedRowChange, DatabaseJob, DbTransaction } from './session-types.ts'
+import { classifyStatement } from './sql/classify-statement.ts'
 
 interface TransactionState {
   /** The `execute` event of the last statement whose effects remain, or 0. */

@@ -15,10 +15,13 @@ import type { LabSpec, RequestRules } from '../../model/sdk/orrery.d.ts'
 import {
   getServiceOfInstance,
   listInitialInstanceNames,
-  parseDatabaseTarget,
 } from '../../model/trace/fault-target-names.ts'
 import type { TableDefinition, TableRowChange } from '../../model/trace/format.ts'
-import { getDatabaseCosts, resolveReadReplicas } from '../definition/database-options.ts'
+import {
+  defaultPoolSize,
+  getDatabaseCosts,
+  resolveReadReplicas,
+} from '../definition/database-options.ts'
 import {
   evaluateLabFile,
   findMissingImport,
@@ -34,7 +37,6 @@ import {
   resolveScenarioKnobs,
 } from '../definition/lab-definition.ts'
 import { resolveProcessOptions } from '../definition/process-options.ts'
-import { resolveScenarioFaults } from '../definition/scenario-lists.ts'
 import {
   hasPerInstanceDatabase,
   resolveServiceDatabase,
@@ -57,18 +59,12 @@ import {
 import { resetStackTraceLimit } from '../platform/globals/stack-traces.ts'
 import { resetLabLoopBudget } from '../platform/loop-budget.ts'
 import { CallError, DatabaseError } from '../platform/sdk/errors.ts'
-import type { LazyTableRows, RowsByServiceTable } from '../postgres/embedded/read-tables.ts'
-import { EmbeddedDatabaseActor } from '../postgres/embedded/simulated-database.ts'
-import { findPgExtensionBundles } from '../postgres/embedded/supported-extensions.ts'
+import { type FailedMigration, migrateDatabase } from '../postgres/backends/migrations.ts'
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
-import { migratePgServer } from '../postgres/server/migrations.ts'
-import type { PostgresServerControl } from '../postgres/server/server-interface.ts'
-import { DbSession as Connection, type DatabaseJob } from '../postgres/session-types.ts'
 import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
-import { mentionsCurrvalOrLastval } from '../postgres/sql/infer-session-effects.ts'
-import { allowExtensionsSql } from '../postgres/sql/roles.ts'
-import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
-import { migrationTimeUs, type PostgresTransport } from '../postgres/wire/transport-interface.ts'
+import { findPgExtensionBundles } from '../postgres/sql/supported-extensions.ts'
+import type { LazyTableRows, RowsByServiceTable } from '../postgres/tables/read-tables.ts'
+import type { PostgresCluster } from '../postgres/wire/cluster-interface.ts'
 import type { WriteLog } from '../postgres/write-log.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
@@ -184,13 +180,8 @@ export interface DatabasePlan {
   readonly extensions: readonly string[]
   /** The number of connections that the database accepts from `pg` clients. */
   readonly maxConnections?: number | undefined
-  /**
-   * The number of connections per instance to a PostgreSQL server. If absent, the built-in
-   * PostgreSQL is used, with one connection.
-   */
-  readonly sessions?: number | undefined
-  /** Whether the services' code mentions `currval` or `lastval`. */
-  readonly readsSequences?: boolean | undefined
+  /** The number of connections of each instance's `db`. */
+  readonly poolSize: number
   /** The names of its read replicas. */
   readonly replicaNames?: readonly string[] | undefined
 }
@@ -218,49 +209,15 @@ export function listLabDatabases(
     const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
     const text = programs.map(([, entry]) => getLearnerCode(entry)).join('\n')
     const extensions = findPgExtensionBundles(text)
-    const { sessions, maxConnections } = spec.database ?? {}
+    const { sessions: poolSize = defaultPoolSize, maxConnections } = spec.database ?? {}
     // If parameters select a service's database, its tables must have the same names in every case.
     const dependsOnKnobs = files.some(
       (service) => typeof spec.services[service]!.database === 'function',
     )
     const isShared = dependsOnKnobs || services.length > 1
     const replicaNames = replicas.get(name)
-    const plan = { name, services, isShared, extensions, sessions, maxConnections, replicaNames }
-    return mentionsCurrvalOrLastval(text) ? { ...plan, readsSequences: true } : plan
+    return { name, services, isShared, extensions, poolSize, maxConnections, replicaNames }
   })
-}
-
-/** The number of connections per instance to a database that an `overlap` fault targets. */
-const overlapSessions = 4
-
-/** Moves the databases of a run's `overlap` faults and of its outside program to a server. */
-export function applyOverlapFaults(plans: DatabasePlan[], inputs: RunInputs): DatabasePlan[] {
-  if (plans.length === 0) return plans
-  const { definition, seed, withoutScenarioFaults } = inputs
-  enterLabContext(definition)
-  try {
-    const scenario = getScenarioSpec(definition, inputs.scenario)
-    const knobs = resolveScenarioKnobs(definition, scenario, inputs.knobs)
-    const own = withoutScenarioFaults ? [] : resolveScenarioFaults(scenario, knobs, seed)
-    const targets = [...own, ...inputs.faults].flatMap((fault) => {
-      if (fault.kind !== 'overlap') return []
-      const target = parseDatabaseTarget(String(fault.target)) ?? ''
-      const named = plans.find(({ name }) => name === target)
-      return named ?? plans.find(({ services }) => services.includes(target)) ?? []
-    })
-    const program = inputs.liveRecording?.program
-    if (program?.usesServer)
-      targets.push(
-        ...plans.filter(({ services }) =>
-          services.map(getServiceOfInstance).includes(program.service),
-        ),
-      )
-    return plans.map((plan) =>
-      targets.includes(plan) ? { ...plan, sessions: plan.sessions ?? overlapSessions } : plan,
-    )
-  } finally {
-    leaveLabCode()
-  }
 }
 
 /** The migrations to apply before a run. */
@@ -276,86 +233,25 @@ export interface MigrationOptions {
  */
 export function prepareDatabase(
   plan: DatabasePlan,
-  port: PostgresTransport,
+  port: PostgresCluster,
   { migrations, onActivity }: MigrationOptions,
 ): PreparedDatabase | RunProblem {
-  let failure: { fields: DatabaseErrorFields; migration: ServiceMigration } | null = null
-  let finished: DatabaseJob | null = null
-  const host = {
-    nowUs: () => migrationTimeUs,
-    executed: () => {},
-    changed: () => {},
-    finishAfter: (_us: number, job: DatabaseJob) => {
-      finished = job
-    },
-    respond: () => {},
-  }
-  const costs = { statementUs: 0, rowUs: 0, commitUs: 0 }
-  const setUp = { dates: Date, history: false, costs, owners: new Map<string, string>() }
-  const actor = new EmbeddedDatabaseActor<DatabaseJob>(port, host, { ...setUp, ...plan })
-  actor.createRoles()
-  if (plan.isShared && plan.extensions.length > 0) actor.connection.queryAsOwner(allowExtensionsSql)
-  const sessions = new Map(plan.services.map((name) => [name, new Connection(name, name)]))
-  for (const migration of migrations) {
-    const { service, sql, line } = migration
-    const session = sessions.get(service)
-    if (session === undefined) continue
-    const file = migration.module ?? session.file
+  const { name, services, isShared, poolSize } = plan
+  const state = migrateDatabase(port, plan, migrations, ({ service, module, line }) => {
+    const file = module ?? `${getServiceOfInstance(service)}.ts`
     onActivity?.({ what: `the migration at ${file}:${line}`, file, line })
-    const job: DatabaseJob = {
-      session,
-      transaction: null,
-      control: 'migrate',
-      sql,
-      params: null,
-      line,
-      result: null,
-      error: null,
-      costUs: 0,
-    }
-    actor.arrive(job)
-    if (finished !== null) actor.finished(finished)
-    finished = null
-    const { error } = job
-    if (error !== null) failure ??= { fields: error, migration }
-  }
-  if (failure !== null) return createMigrationProblem(failure)
-  return {
-    name: plan.name,
-    port,
-    state: actor.state(),
-    services: plan.services,
-    isShared: plan.isShared,
-  }
+  })
+  if ('fields' in state) return createMigrationProblem(state)
+  return { name, port, state, services, isShared, poolSize }
 }
 
-export function createMigrationProblem({
-  fields,
-  migration,
-}: {
-  fields: DatabaseErrorFields
-  migration: ServiceMigration
-}): RunProblem {
+export function createMigrationProblem({ fields, migration }: FailedMigration): RunProblem {
   const { line } = migration
   const service = getServiceOfInstance(migration.service)
   const file = migration.module ?? `${service}.ts`
   const message = `The migration at ${file}:${line} failed: ${fields.message} (${fields.code})`
   const script = { sql: migration.sql, position: fields.position }
   return { code: 'database', message, file, line, service, migration: script }
-}
-
-/** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */
-export function prepareServerDatabase(
-  { name, services, isShared }: DatabasePlan,
-  server: PostgresServerControl,
-  port: PostgresTransport,
-  { migrations, onActivity }: MigrationOptions,
-): PreparedDatabase | RunProblem {
-  const onMigration = ({ line }: ServiceMigration, file: string) =>
-    onActivity?.({ what: `the migration at ${file}:${line}`, file, line })
-  const state = migratePgServer(server, port, { services, isShared, migrations, onMigration })
-  if ('fields' in state) return createMigrationProblem(state)
-  return { name, port, server, state, services, isShared }
 }
 
 /** Maps each table to the service that owns it, for the error about another service's table. */

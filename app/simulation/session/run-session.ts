@@ -169,7 +169,7 @@ export class RunSession {
     const live = inputSettings.liveRecording
     const hasInputs = userInputs.length > 0 || live !== undefined
     const isFreeForm = live !== undefined && live.program === undefined
-    setRunEpoch(live?.epochMs, live?.program !== undefined)
+    setRunEpoch(live?.epochMs)
     if (hasInputs && input.hostName !== undefined) {
       const message = `Inputs cannot be sent on ${input.hostName}. Remove them, or run the lab in the simulation.`
       throw new LabError(`${definition.id}/lab.ts`, message)
@@ -551,7 +551,7 @@ export class RunSession {
       ...this.#ignoredArguments,
       ...sim.warnings.list(),
       ...sim.messaging.connections.groupWarnings.list(),
-      ...(sim.databases?.listWarnings(endUs, this.reader()) ?? []),
+      ...(sim.databases?.listWarnings(endUs) ?? []),
     ].map((warning) => resolveModuleLocation(this.#input.moduleLines, warning))
   }
 

@@ -38,14 +38,10 @@ export interface DatabaseThreadRequest {
   readonly driverOptions?: DriverOptions | undefined
   /** The number of a `pg` client's session within this incarnation, or 0 for `db`. */
   readonly sessionId: number
-  readonly processId?: number | undefined
   /** The transaction number within this incarnation, or 0 outside a transaction. */
   readonly transaction: number
-  /**
-   * The source line that opened the transaction. `openingRequest` is the request that opened it.
-   */
+  /** The source line that opened the transaction. */
   readonly openedAt: number
-  readonly openingRequest: number
   readonly line: number
   readonly row: number
   readonly request: number
@@ -98,7 +94,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   readonly #context: InstanceThreadContext
   readonly #outbox: ThreadMessageBatcher
   readonly #pending = new Map<number, PendingStatement>()
-  readonly #transactions = new Map<DbTransaction, { number: number; openingRequest: number }>()
+  readonly #transactions = new Map<DbTransaction, number>()
   readonly #sessions = new Map<DbSession, { id: number; listener: SessionListener }>()
   #lastSessionId = 0
   #lastJobId = 0
@@ -132,10 +128,8 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
       params: serializeParams(params),
       driverOptions: statement.driverOptions,
       sessionId: session === undefined ? 0 : this.#sessions.get(session)!.id,
-      processId: session?.processId,
-      transaction: known?.number ?? 0,
+      transaction: known ?? 0,
       openedAt: transaction?.line ?? 0,
-      openingRequest: known?.openingRequest ?? 0,
       line,
       row,
       request,
@@ -149,8 +143,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
   begin(instance: ServiceInstance, line: number): DbTransaction {
     const session = new DbSession(instance.service.name, instance.name)
     const transaction = new DbTransaction(session, line)
-    const openingRequest = this.#context.request
-    this.#transactions.set(transaction, { number: ++this.#lastTransactionId, openingRequest })
+    this.#transactions.set(transaction, ++this.#lastTransactionId)
     return transaction
   }
 
@@ -173,7 +166,6 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
       sessionId: this.#sessions.get(session)!.id,
       transaction: 0,
       openedAt: 0,
-      openingRequest: 0,
       line: 0,
       row: span,
       request,

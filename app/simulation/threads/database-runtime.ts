@@ -5,12 +5,9 @@
 
 import type { RunWarning } from '../../model/protocol/run-types.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../../model/trace/format.ts'
+import { DatabaseActor } from '../postgres/backends/database-actor.ts'
+import { describeLockWait } from '../postgres/backends/lock-waits.ts'
 import { ConnectionSlots } from '../postgres/connection-slots.ts'
-import {
-  EmbeddedDatabaseActor,
-  type EmbeddedDatabaseActorOptions,
-} from '../postgres/embedded/simulated-database.ts'
-import { NotificationHub } from '../postgres/notification-hub.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
@@ -19,8 +16,9 @@ import {
   type DatabaseTimeoutHost,
   DbSession,
   DbTransaction,
+  type LockWait,
 } from '../postgres/session-types.ts'
-import type { DatabaseErrorFields } from '../postgres/wire/response-parser.ts'
+import type { DatabaseErrorFields, PgNotification } from '../postgres/wire/response-parser.ts'
 import { type DatabaseThreadRequest, deserializeSqlParams } from './database-client.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import type { RealTimeScheduler } from './real-time-simulation.ts'
@@ -38,6 +36,7 @@ export interface DatabaseRuntimeOptions {
   /** The database in its initial state. */
   readonly prepared: PreparedDatabase
   readonly history: boolean
+  readonly seed: number
   readonly maxConnections?: number | undefined
   /** Maps each table in any database to its owning service. Migrations add entries. */
   readonly owners: ReadonlyMap<string, string>
@@ -80,48 +79,33 @@ interface Client {
   readonly transactions: Map<number, DbTransaction>
 }
 
-/** A statement fails after waiting this long for another transaction. */
-const lockTimeoutMs = 10_000
-/** The lock timeout for a statement that waits for a transaction of its own request. */
-const ownLockTimeoutMs = 3_000
-const activeTransaction = '25001'
 const zeroCosts = { statementUs: 0, rowUs: 0, commitUs: 0 }
 
-/** Executes statements from several instances sequentially on one PostgreSQL database. */
+/** Executes statements from several instances on one PostgreSQL database. */
 export class DatabaseThreadRuntime
   implements DatabaseActorHost<RuntimeJob>, DatabaseTimeoutHost<RuntimeJob>
 {
   readonly timers: DatabaseTimeoutHost<RuntimeJob> = this
   readonly changes: TableRowChange[] = []
   readonly #options: DatabaseRuntimeOptions
-  readonly #actor: EmbeddedDatabaseActor<RuntimeJob>
+  readonly #actor: DatabaseActor<RuntimeJob>
   readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
-  readonly #openers = new Map<DbTransaction, number>()
   readonly #slots: ConnectionSlots
-  readonly #hub = new NotificationHub<RuntimeJob>(({ client, sessionId }, notifications, { row }) =>
-    client.outbox.push([{ sessionId, row, notifications }]),
-  )
   #startedAt = 0
 
   constructor(parts: DatabaseRuntimeOptions) {
     this.#options = parts
     this.#slots = new ConnectionSlots(parts.maxConnections)
-    const { prepared, history, owners, owns } = parts
-    const { port, services, isShared, state } = prepared
-    const options: EmbeddedDatabaseActorOptions = {
-      dates: Date,
-      services,
-      isShared,
+    const { prepared, history, seed, owners, owns } = parts
+    this.#actor = new DatabaseActor<RuntimeJob>(prepared, this, {
       history,
+      seed,
       owners,
       costs: zeroCosts,
-      getListenSql: this.#hub.getListenSql,
-    }
-    this.#actor = new EmbeddedDatabaseActor<RuntimeJob>(port, this, options)
-    for (const { service, table } of state.tableDefinitions) owns(service, table)
-    this.#shapes = state.tableDefinitions
-    this.#actor.reset(state)
+    })
+    this.#shapes = prepared.state.tableDefinitions
+    for (const { service, table } of this.#shapes) owns(service, table)
   }
 
   /** Registers an instance's connection. */
@@ -149,7 +133,7 @@ export class DatabaseThreadRuntime
     if (client === undefined) return
     this.#clients.delete(connection)
     const nameId = this.#options.recorder.nameOf('rollback')
-    const sent = { id: 0, sessionId: 0, openedAt: 0, openingRequest: 0, row, request: 0, nameId }
+    const sent = { id: 0, sessionId: 0, openedAt: 0, row, request: 0, nameId }
     const rest = { transaction: null, sql: '', params: null, line: 0, executed: 0, tookMs: 0 }
     const outcome = { result: null, error: null, costUs: 0 }
     for (const session of [...client.driverSessions.values(), client.session]) {
@@ -166,7 +150,6 @@ export class DatabaseThreadRuntime
       driverSessions.set(sent.sessionId, new DbSession(service, instance, true))
     }
     const session = sent.sessionId === 0 ? client.session : driverSessions.get(sent.sessionId)!
-    session.processId = sent.processId ?? session.processId
     if (sent.control === 'gone') {
       driverSessions.delete(sent.sessionId)
       this.#slots.release(session)
@@ -177,39 +160,24 @@ export class DatabaseThreadRuntime
       if (transaction === null) {
         transaction = new DbTransaction(session, sent.openedAt)
         transactions.set(sent.transaction, transaction)
-        if (sent.openingRequest !== 0) this.#openers.set(transaction, sent.openingRequest)
       }
     }
     const params = deserializeSqlParams(sent.params)
     const outcome = { result: null, error: null, costUs: 0, executed: 0, tookMs: 0 }
     const job: RuntimeJob = { ...sent, ...outcome, params, transaction, session, client }
-    if (job.control === 'connect') {
-      this.#slots.admit(job)
+    if (job.control === 'connect' && !this.#slots.admit(job)) {
       this.executed(job)
       this.respond(job)
       return
     }
-    this.#startedAt = this.#options.scheduler.preciseNowUs()
-    this.#publishCurrentJob(job)
     this.#options.markTurnBoundary()
-    this.#hub.start(job)
     this.#actor.arrive(job)
     this.#options.markTurnBoundary()
-    const holder = this.#actor.blockedBy(job)
-    if (holder === null) return
-    const isOwn =
-      holder.session.sharesInstanceWith(session) && this.#openers.get(holder) === job.request
-    this.#options.scheduleTimeout(isOwn ? ownLockTimeoutMs : lockTimeoutMs, () => {
-      if (this.#actor.blockedBy(job) !== null)
-        this.#actor.failWaitingJob(job, isOwn ? activeTransaction : undefined)
-      this.#flush()
-    })
   }
 
-  /**
-   * Publishes the lane and line of the current statement, so that the watchdog can report a hang.
-   */
-  #publishCurrentJob({ client, line }: RuntimeJob): void {
+  /** Publishes the lane and line of a statement, so that the watchdog can report a hang. */
+  executing({ client, line }: RuntimeJob): void {
+    this.#startedAt = this.#options.scheduler.preciseNowUs()
     const { header } = this.#options
     header[2] = client.lane
     header[4] = line
@@ -258,22 +226,14 @@ export class DatabaseThreadRuntime
     for (const row of rows) this.changes.push({ event: job.executed, ...row })
   }
 
-  /**
-   * Waits for time that was only counted, such as `pg_sleep`, plus the extra delay of a slowed
-   * instance.
-   */
+  /** Waits for time that was only counted, plus the extra delay of a slowed instance. */
   finishAfter(costUs: number, job: RuntimeJob): void {
     const factor = this.#options.faultFlags.slowdownFactor(job.client.lane)
     const restMs = costUs / 1000 + Math.max(0, factor - 1) * (job.tookMs + costUs / 1000)
-    const finish = () => {
+    this.#options.scheduleTimeout(restMs, () => {
       this.#options.markTurnBoundary()
-      this.#publishCurrentJob(job)
-      this.#startedAt = this.#options.scheduler.preciseNowUs()
       this.#actor.finished(job)
       this.#options.markTurnBoundary()
-    }
-    this.#options.scheduleTimeout(restMs, () => {
-      finish()
       this.#flush()
     })
   }
@@ -306,8 +266,21 @@ export class DatabaseThreadRuntime
     ])
   }
 
+  notify(
+    { client, sessionId }: RuntimeJob,
+    notifications: readonly PgNotification[],
+    { row }: RuntimeJob,
+  ): void {
+    client.outbox.push([{ sessionId, row, notifications }])
+  }
+
+  blocked({ client, nameId, row, request }: RuntimeJob, wait: LockWait): void {
+    const { recorder } = this.#options
+    recorder.row(this.nowUs(), EventKind.block, client.lane, 0, nameId, 0, row, request, 0)
+    recorder.payload(describeLockWait(wait))
+  }
+
   respond(job: RuntimeJob): void {
-    this.#hub.finish(job)
     const { id, result, error, executed, row, transaction, client } = job
     const isTransactionEnded = transaction?.state === 'over'
     client.outbox.push([{ id, result, error, row: executed || row, isTransactionEnded }])

@@ -23,7 +23,7 @@ const probeLeadMs = 1000
 const commitWindowMs = 20
 
 export function createLab(setup: ChallengeLabSetup): LabSpec {
-  const { challenge, platform, system, scenarios, usesServer } = setup
+  const { challenge, platform, system, scenarios } = setup
   const externalServices = (challenge.externalServices ?? []).map((name) => [name, {}])
   return lab({
     services: { users: {}, ...system.services, ...Object.fromEntries(externalServices) },
@@ -31,7 +31,6 @@ export function createLab(setup: ChallengeLabSetup): LabSpec {
     database: {
       ...platform.database,
       readReplicas: countReadReplicas(system),
-      ...(usesServer && { sessions: 4, pageMs: 0 }),
     },
     broker: platform.broker,
     topics: { ...system.logs },
@@ -55,8 +54,8 @@ function countReadReplicas({ machines }: ResolvedSystem): Record<string, number>
 }
 
 /** Keeps each write uncommitted until its rival has read, even if it is a single statement. */
-function listOverlapFaults({ system, usesServer }: ChallengeLabSetup): Fault[] {
-  if (!usesServer) return []
+function listOverlapFaults({ system, holdsCommits }: ChallengeLabSetup): Fault[] {
+  if (!holdsCommits) return []
   return system.machines
     .filter(({ kind, hasDisk, primary }) => hasDisk || (kind === 'database' && !primary))
     .map(({ name, hasDisk }) => overlap(hasDisk ? `database/${name}` : name, { commitWindowMs }))

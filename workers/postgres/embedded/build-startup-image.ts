@@ -3,14 +3,14 @@
  * image must be byte-identical wherever it is built, or runs on two machines could differ.
  */
 
+import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { fixedEpochMs } from '../../../app/model/protocol/run-epoch.ts'
 import { imageBootstrapSql } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
-import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
 import { DeterministicEnv, installDeterministicImports } from './deterministic-env.ts'
 import { serializePostgresImage } from './image-format.ts'
-import { type StartedPgliteInstance, startPostgres } from './pglite-module.ts'
-import { PgliteTransport } from './pglite-transport.ts'
+import { addresses, offsets, pinnedWasmHash } from './pglite-internals.ts'
+import { readPgliteFile, type StartedPgliteInstance, startPostgres } from './pglite-module.ts'
 import { type WasmImports, webAssemblyApi } from './pglite-types.ts'
 
 /** WAL segments are 1 MB instead of 16 MB, because they are stored in memory. */
@@ -34,22 +34,28 @@ const englishCollationSql = `
 
 /**
  * Builds the image, which takes a few seconds. The process's clock is frozen while `initdb` runs.
+ * Only tests pass further settings.
  */
-export async function buildPostgresImage(): Promise<Uint8Array> {
-  const env = new DeterministicEnv()
-  return serializePostgresImage(await startPostgresForImage(env), env)
+export async function buildPostgresImage(settings: readonly string[] = []): Promise<Uint8Array> {
+  assertPinnedWasm(readPgliteFile('pglite.wasm'))
+  return serializePostgresImage(await startPostgresForImage(settings))
+}
+
+export function assertPinnedWasm(file: Uint8Array): void {
+  if (createHash('sha256').update(file).digest('hex') === pinnedWasmHash) return
+  throw new Error(
+    'The installed pglite.wasm is not the file whose internals Orrery uses. Run `npm ci`, or follow workers/postgres/embedded/README.md to upgrade PGlite.',
+  )
 }
 
 /** Starts the PostgreSQL instance that the image contains. */
-export async function startPostgresForImage(env: DeterministicEnv): Promise<StartedPgliteInstance> {
-  const started = await startPostgres(await buildDataDirectory(), env)
-  const port = new PgliteTransport(started.module, env)
-  // Restoring a snapshot would only partly undo a library that was loaded after it.
-  for (const name of ['dict_snowball', 'plpgsql']) {
-    const wire = new PgMessageWriter(port)
-    wire.query(`load '${name}'`)
-    wire.send()
-  }
+export async function startPostgresForImage(
+  settings: readonly string[] = [],
+): Promise<StartedPgliteInstance> {
+  const started = await startPostgres(await buildDataDirectory(), new DeterministicEnv(), settings)
+  // The first process runs only Orrery's own statements, so pg_stat_activity does not list it.
+  const { memory } = started.system
+  memory.writeInt32(memory.readInt32(addresses.MyBEEntry) + offsets.PgBackendStatus.st_procpid, 0)
   return started
 }
 

@@ -1,10 +1,10 @@
 /**
  * A deterministic environment for an embedded PostgreSQL: a virtual clock, seeded random bytes,
- * fixed file times, and no timers. Only the module's own imports and devices are replaced, so
+ * and fixed file times. Only the module's own imports and devices are replaced, so
  * globals are untouched and each database in a thread has its own environment.
  */
 import { fixedEpochMs } from '../../../app/model/protocol/run-epoch.ts'
-import type { PostgresModule, WasmImports } from './pglite-types.ts'
+import { type PostgresModule, replaceImport, type WasmImports } from './pglite-types.ts'
 
 /**
  * A statement may read the clock this many times without advancing it. Each further reading takes 1
@@ -21,12 +21,17 @@ const monotonicOriginMs = 1e9
 /** The fixed seed for the random bytes that PostgreSQL reads during startup. */
 const bootSeed = 1
 
+export interface DeterministicEnvState {
+  readonly startUs: number
+  readonly waitedUs: number
+  readonly readings: number
+  readonly random: readonly number[]
+}
+
 /** The clock and the random number generator of one database. */
 export class DeterministicEnv {
-  /** The time added since {@link setClock} by readings beyond {@link freeReadings}. */
+  /** The time added since {@link setClock} by readings beyond {@link freeReadings} and by sleeps. */
   waitedUs = 0
-  /** The handles of the loaded libraries, which restoring a memory snapshot cannot unload. */
-  readonly libraries: number[] = []
   #nowUs = 0
   #readings = 0
   readonly #random = new Uint32Array(4)
@@ -35,15 +40,20 @@ export class DeterministicEnv {
     this.seed(bootSeed)
   }
 
-  /** Resets the environment for a new instance. */
-  restart(): void {
-    this.setClock(0)
-    this.libraries.length = 0
-    this.seed(bootSeed)
+  get state(): DeterministicEnvState {
+    const { waitedUs } = this
+    return { startUs: this.#nowUs, waitedUs, readings: this.#readings, random: [...this.#random] }
+  }
+
+  set state({ startUs, waitedUs, readings, random }: DeterministicEnvState) {
+    this.#nowUs = startUs
+    this.waitedUs = waitedUs
+    this.#readings = readings
+    this.#random.set(random)
   }
 
   get timeUs(): number {
-    return this.#nowUs
+    return this.#nowUs + this.waitedUs
   }
 
   setClock(timeUs: number): void {
@@ -73,15 +83,6 @@ export class DeterministicEnv {
     }
   }
 
-  /** Returns a copy of the generator's state for {@link restoreRandomState}. */
-  saveRandomState(): Uint32Array {
-    return this.#random.slice()
-  }
-
-  restoreRandomState(state: Uint32Array): void {
-    this.#random.set(state)
-  }
-
   /** Fills a buffer with the high byte of successive xoshiro128** outputs. */
   fill(bytes: Uint8Array): void {
     const s = this.#random
@@ -103,11 +104,10 @@ export class DeterministicEnv {
 /** Replaces the WebAssembly imports that expose the machine's clock and randomness. */
 export function installDeterministicImports(imports: WasmImports, env: DeterministicEnv): void {
   const memory = imports.env!.memory as { buffer: ArrayBuffer }
-  const load = imports.env!._dlopen_js as (handle: number) => number
-  const replacements: Record<string, (...values: never[]) => unknown> = {
+  const replacements: Record<string, (...values: number[]) => unknown> = {
     emscripten_date_now: () => fixedEpochMs + env.readClockMs(),
     emscripten_get_now: () => monotonicOriginMs + env.readClockMs(),
-    clock_time_get: (clock: number, _precision: unknown, at: number) => {
+    clock_time_get: (clock: number, _precision: number, at: number) => {
       const ms = env.readClockMs() + (clock === 0 ? fixedEpochMs : monotonicOriginMs)
       new DataView(memory.buffer).setBigInt64(at, BigInt(Math.floor(ms * 1000)) * 1000n, true)
       return 0
@@ -118,20 +118,9 @@ export function installDeterministicImports(imports: WasmImports, env: Determini
     },
     // A real timer would fire by the machine's clock, possibly during another statement.
     _setitimer_js: () => 0,
-    _dlopen_js: (handle: number) => {
-      env.libraries.push(handle)
-      return load(handle)
-    },
   }
-  // Emscripten currently uses one object for `env` and the WASI imports, but this is not
-  // guaranteed.
-  for (const namespace of new Set([imports.env!, imports.wasi_snapshot_preview1!])) {
-    for (const [name, replacement] of Object.entries(replacements)) {
-      if (!(name in namespace)) continue
-      const { sig } = namespace[name] as { sig?: string }
-      namespace[name] = Object.assign(replacement, { sig })
-    }
-  }
+  for (const [name, replacement] of Object.entries(replacements))
+    replaceImport(imports, name, () => replacement)
 }
 
 /** Replaces the random devices and file timestamps. Call this before PostgreSQL starts. */

@@ -7,17 +7,12 @@
  * contents.
  */
 
-import type { DeterministicEnv } from './deterministic-env.ts'
-import { wasmConstantsEndAddress, wasmStackFloorAddress } from './memory-layout.ts'
-import {
-  isZeroMemoryChunk,
-  memoryChunkBytes,
-  memoryMatchesChunk,
-  zeroMemoryChunk,
-} from './memory-snapshot.ts'
+import type { SystemState } from './operating-system.ts'
+import { variablesRange } from './pglite-internals.ts'
 import type { PgliteInstance, StartedPgliteInstance } from './pglite-module.ts'
 import type { EmscriptenFileNode, EmscriptenFileSystem, PostgresModule } from './pglite-types.ts'
 import { listAllFileNodes } from './track-file-changes.ts'
+import { chunkBytes, type MemoryImage, zeroChunk } from './tracked-memory.ts'
 
 /** A file or directory. It is listed after its parent directory. */
 interface FrozenNode {
@@ -37,43 +32,30 @@ interface FrozenStream {
 }
 
 interface ImageHeader {
-  readonly memoryBytes: number
-  /** The indexes of the chunks that the image contains. */
+  /** The indexes of the chunks that the image contains, and of those that are empty. */
   readonly chunks: readonly number[]
+  readonly emptyChunks: readonly number[]
   readonly stack: number
+  readonly system: SystemState
   readonly nodes: readonly FrozenNode[]
   readonly streams: readonly FrozenStream[]
   readonly nextInode: number
   readonly path: string
-  readonly random: readonly number[]
-  readonly libraries: readonly number[]
 }
 
 const lengthBytes = 4
 
-const getUsedBytes = ({ module, breakAt }: PgliteInstance): number =>
-  new DataView(module.HEAPU8.buffer).getUint32(breakAt, true)
-
-/** Returns the number of chunks for a memory size. The last chunk may be shorter. */
-const countChunks = (bytes: number): number => Math.ceil(bytes / memoryChunkBytes)
-
-/** Serializes an instance. Call this between statements. */
-export function serializePostgresImage(
-  started: StartedPgliteInstance,
-  env: DeterministicEnv,
-): Uint8Array {
-  const { module, firstFile } = started
-  const { FS, HEAPU8 } = module
-  const memoryBytes = getUsedBytes(started)
-  const memory = Buffer.from(HEAPU8.buffer, 0, memoryBytes)
-  const chunks: number[] = []
-  const contents: Uint8Array[] = []
-  for (let i = 0; i < countChunks(memoryBytes); i++) {
-    const chunk = memory.subarray(i * memoryChunkBytes, (i + 1) * memoryChunkBytes)
-    if (chunk.equals(zeroMemoryChunk.subarray(0, chunk.length))) continue
-    chunks.push(i)
-    contents.push(chunk)
-  }
+/** Serializes an instance that has one process and no libraries. Call this between statements. */
+export function serializePostgresImage({
+  module,
+  system,
+  firstFile,
+}: StartedPgliteInstance): Uint8Array {
+  const { FS } = module
+  const memory = system.saveMemory()
+  const indexes = [...memory.keys()]
+  const chunks = indexes.filter((i) => memory.get(i) !== zeroChunk)
+  const contents: Uint8Array[] = chunks.map((i) => memory.get(i)!)
   const nodes: FrozenNode[] = []
   for (const node of walk(FS, FS.lookupPath('/').node)) {
     const { id, parent, name, mode } = node
@@ -83,9 +65,10 @@ export function serializePostgresImage(
     if (bytes > 0) contents.push((node.contents as Uint8Array).subarray(0, bytes))
   }
   const header: ImageHeader = {
-    memoryBytes,
     chunks,
+    emptyChunks: indexes.filter((i) => memory.get(i) === zeroChunk),
     stack: module.stackSave(),
+    system: system.state,
     nodes,
     streams: FS.streams.flatMap((stream) => {
       if (!stream) return []
@@ -94,8 +77,6 @@ export function serializePostgresImage(
     }),
     nextInode: FS.nextInode,
     path: FS.currentPath,
-    random: [...env.saveRandomState()],
-    libraries: env.libraries,
   }
   const text = Buffer.from(JSON.stringify(header))
   const length = Buffer.alloc(lengthBytes)
@@ -115,26 +96,18 @@ function* walk(
 }
 
 /**
- * Loads an image into an empty instance and returns its memory chunks. The chunks and files are
- * views of `frozen`; see `enableFileCopyOnWrite`.
+ * Loads an image into an empty instance, and returns its memory. That and the files are views of
+ * `frozen`; see `enableFileCopyOnWrite`.
  */
-export function loadPostgresImage(
-  frozen: Uint8Array,
-  instance: PgliteInstance,
-  env: DeterministicEnv,
-): Buffer[] {
+export function loadPostgresImage(frozen: Uint8Array, instance: PgliteInstance): MemoryImage {
   const bytes = Buffer.from(frozen.buffer, frozen.byteOffset, frozen.length)
   const textEnd = lengthBytes + bytes.readUInt32LE()
   const header = JSON.parse(bytes.toString('utf8', lengthBytes, textEnd)) as ImageHeader
-  const memory: Buffer[] = []
+  const memory = new Map(header.emptyChunks.map((i): [number, Buffer] => [i, zeroChunk]))
   let at = textEnd
-  const present = new Set(header.chunks)
-  for (let i = 0; i < countChunks(header.memoryBytes); i++) {
-    const length = Math.min(memoryChunkBytes, header.memoryBytes - i * memoryChunkBytes)
-    if (present.has(i)) {
-      memory.push(bytes.subarray(at, at + length))
-      at += length
-    } else memory.push(zeroMemoryChunk.subarray(0, length))
+  for (const i of header.chunks) {
+    memory.set(i, bytes.subarray(at, at + chunkBytes))
+    at += chunkBytes
   }
   restoreFiles(
     instance.module,
@@ -142,10 +115,8 @@ export function loadPostgresImage(
     new Uint8Array(bytes.buffer, bytes.byteOffset + at, bytes.length - at),
   )
   openStreams(instance, header)
-  restoreMemory(instance, memory)
+  instance.system.restore(header.system, memory)
   instance.module.stackRestore(header.stack)
-  for (const handle of header.libraries) instance.calls._dlopen_js(handle)
-  env.restoreRandomState(Uint32Array.from(header.random))
   return memory
 }
 
@@ -179,7 +150,7 @@ function openStreams(
       FS.nextInode = node
       // The pipe's descriptors are written to an address that the image's variables overwrite
       // later.
-      if (file.startsWith('pipe[')) calls.__syscall_pipe2(wasmConstantsEndAddress, 0)
+      if (file.startsWith('pipe[')) calls.__syscall_pipe2(variablesRange.from, 0)
       else FS.open(file, shared.flags)
     }
     const stream = FS.streams[fd]
@@ -189,20 +160,4 @@ function openStreams(
   }
   FS.nextInode = nextInode
   FS.currentPath = path
-}
-
-/**
- * Skips untouched pages, which use no physical memory, and the constants, which are already
- * present.
- */
-function restoreMemory(instance: PgliteInstance, chunks: readonly Buffer[]): void {
-  const memory = Buffer.from(instance.module.HEAPU8.buffer)
-  const [stack, used] = [instance.module.stackSave() - 2 * memoryChunkBytes, getUsedBytes(instance)]
-  for (const [i, chunk] of chunks.entries()) {
-    const at = i * memoryChunkBytes
-    if (at > 0 && at < wasmConstantsEndAddress) continue
-    const isUnused = at >= used || (at >= wasmStackFloorAddress && at < stack)
-    if (!isZeroMemoryChunk(chunk) || !(isUnused || memoryMatchesChunk(memory, at, chunk)))
-      memory.set(chunk, at)
-  }
 }

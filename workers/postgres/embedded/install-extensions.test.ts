@@ -6,12 +6,12 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
+import { allowExtensionsSql } from '../../../app/simulation/postgres/sql/roles.ts'
 import {
   findPgExtensionBundles,
   pgExtensionBundles,
-} from '../../../app/simulation/postgres/embedded/supported-extensions.ts'
-import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
-import { allowExtensionsSql } from '../../../app/simulation/postgres/sql/roles.ts'
+} from '../../../app/simulation/postgres/sql/supported-extensions.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { hashDatabaseState, loadTestPostgresImage } from './test-fixtures.ts'
 import { TestDatabaseScheduler } from './test-scheduler.ts'

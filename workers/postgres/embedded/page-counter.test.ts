@@ -2,13 +2,13 @@
 /** Tests the cost of statements by the number of pages that they access. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { listRowPages } from '../../../app/simulation/postgres/embedded/list-row-pages.ts'
 import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
 import {
   type DatabaseJobKind,
   DbSession,
   DbTransaction,
 } from '../../../app/simulation/postgres/session-types.ts'
+import { listRowPages } from '../../../app/simulation/postgres/tables/list-row-pages.ts'
 import type {
   RelationCounters,
   RelationFile,

@@ -6,17 +6,19 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { PGlite } from '@electric-sql/pglite'
+import { maxBackends } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { enableLazyWasmCompilation } from '../../v8-flags.ts'
 import {
   type DeterministicEnv,
   installDeterministicDevices,
   installDeterministicImports,
 } from './deterministic-env.ts'
+import { OperatingSystem } from './operating-system.ts'
+import { patchPgliteWasm } from './patch-wasm.ts'
 import {
   type EmscriptenSystemCalls,
   type PostgresModule,
   type WasmImports,
-  type WasmInstance,
   type WasmModule,
   webAssemblyApi,
 } from './pglite-types.ts'
@@ -42,41 +44,27 @@ function loadAssets(): Promise<SharedAssets> {
   return assets
 }
 
-async function readAssets(): Promise<SharedAssets> {
+export function readPgliteFile(name: string): Buffer<ArrayBuffer> {
   const folder = path.dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'))
-  const read = (name: string) => readFileSync(path.join(folder, name))
+  return readFileSync(path.resolve(folder, name))
+}
+
+async function readAssets(): Promise<SharedAssets> {
   enableLazyWasmCompilation()
   // Compilation continues on background threads.
-  const compiling = webAssemblyApi.compile(read('pglite.wasm'))
+  const compiling = webAssemblyApi.compile(patchPgliteWasm(readPgliteFile('pglite.wasm')))
   // A file this large has a dedicated ArrayBuffer.
-  const files = read('pglite.data').buffer
+  const files = readPgliteFile('pglite.data').buffer
   const [module] = await Promise.all([compiling, import('@electric-sql/pglite')])
   return { module, files }
 }
-
-/**
- * The libraries that triggers and text search need. They are loaded before PostgreSQL starts, at
- * the same address in every instance. The other libraries convert encodings and would add 4 MB to
- * each database, so they load on demand, and the database is rebuilt after such a run.
- */
-const preloadedLibraryPattern = /\/(plpgsql|dict_snowball)\.so$/
-const libraries = new Map<string, WasmModule>()
 
 /**
  * Creates PostgreSQL's installation files directly, because the module would open each one by path.
  */
 function installFiles(module: PostgresModule): void {
   const writeFile = createReadOnlyFileWriter(module)
-  module.FS_createDataFile = (file, _name, bytes) => {
-    writeFile(file, bytes)
-    if (!preloadedLibraryPattern.test(file)) return
-    const library = libraries.get(file) ?? new webAssemblyApi.Module(bytes)
-    libraries.set(file, library)
-    const fail = (error: unknown) => {
-      throw error
-    }
-    module.FS.createPreloadedFile(file, null, library, true, true, () => {}, fail, true)
-  }
+  module.FS_createDataFile = (file, _name, bytes) => writeFile(file, bytes)
 }
 
 /** The Emscripten module options that PGlite passes through its extensions. */
@@ -88,7 +76,18 @@ interface GlueOptions {
 /** Settings that override those of PGlite's single-user mode. */
 const settings = [
   'shared_buffers=4MB',
-  'max_connections=5',
+  'shared_memory_type=sysv',
+  'dynamic_shared_memory_type=sysv',
+  `max_connections=${maxBackends + 1}`,
+  'superuser_reserved_connections=0',
+  // Every wait compares all shared memory, so tables whose size depends on the connections are
+  // small. They still hold thousands of locks, and locks are promoted at the usual count.
+  'max_locks_per_transaction=16',
+  'max_pred_locks_per_transaction=16',
+  'max_pred_locks_per_relation=31',
+  'autovacuum_worker_slots=1',
+  'io_max_concurrency=1',
+  'log_min_messages=panic',
   // With the default, V8's own stack overflows first, which terminates the backend.
   'max_stack_depth=100kB',
   // Crash recovery never runs, and the WAL is stored in memory, so it is kept short.
@@ -102,12 +101,11 @@ const settings = [
   'synchronize_seqscans=off',
 ]
 
-/** An instance of PGlite's module, with the details that snapshots need. */
+/** An instance of PGlite's module. */
 export interface PgliteInstance {
   readonly module: PostgresModule
-  /** The address of the program break pointer, which marks the end of used memory. */
-  readonly breakAt: number
   readonly calls: EmscriptenSystemCalls
+  readonly system: OperatingSystem
 }
 
 /** An instance in which PGlite has started PostgreSQL. */
@@ -118,7 +116,7 @@ export interface StartedPgliteInstance extends PgliteInstance {
 }
 
 /** The path at which PGlite expects the data directory. */
-const dataFolder = '/pglite/data'
+export const dataFolder = '/pglite/data'
 
 /** Creates an instance that has the installation files but has not run anything. */
 export const createUninitializedPgliteInstance = (env: DeterministicEnv): Promise<PgliteInstance> =>
@@ -128,11 +126,12 @@ export const createUninitializedPgliteInstance = (env: DeterministicEnv): Promis
 export async function startPostgres(
   folder: Uint8Array,
   env: DeterministicEnv,
+  extraSettings: readonly string[] = [],
 ): Promise<StartedPgliteInstance> {
   const { PGlite } = await import('@electric-sql/pglite')
   const startParams = [
     ...PGlite.defaultStartParams,
-    ...settings.flatMap((setting) => ['-c', setting]),
+    ...[...settings, ...extraSettings].flatMap((setting) => ['-c', setting]),
   ]
   let firstFile = 0
   const instance = await create(env, { startParams }, (module) => {
@@ -150,7 +149,7 @@ async function create(
 ): Promise<PgliteInstance & { readonly pg: PGlite }> {
   const { module: compiled, files } = await loadAssets()
   const { MemoryFS, PGlite } = await import('@electric-sql/pglite')
-  let exports: WasmInstance['exports'] | null = null
+  let system: OperatingSystem | null = null
   let calls: EmscriptenSystemCalls | null = null
   let postgresModule: PostgresModule
   const fs = new MemoryFS()
@@ -167,8 +166,10 @@ async function create(
           installDeterministicImports(imports, env)
           calls = imports.env as unknown as EmscriptenSystemCalls
           optimizeMissingFileLookups(calls, () => postgresModule)
+          const created = new OperatingSystem(imports, env, () => postgresModule)
+          system = created
           webAssemblyApi.instantiate(compiled, imports).then((instance) => {
-            exports = instance.exports
+            created.exports = instance.exports
             ready(instance, compiled)
           }, fail)
           return {}
@@ -199,10 +200,9 @@ async function create(
   })
   // PGlite would wait forever if instantiation failed.
   const pg = await Promise.race([creating, failed])
-  if (exports === null || calls === null) {
+  if (system === null || calls === null) {
     throw new Error('PGlite started without requesting its imports')
   }
-  const { emscripten_get_sbrk_ptr } = exports as WasmInstance['exports']
   const module = pg.Module as unknown as PostgresModule
-  return { pg: pg as unknown as PGlite, module, breakAt: emscripten_get_sbrk_ptr(), calls }
+  return { pg: pg as unknown as PGlite, module, calls, system }
 }

@@ -1,176 +1,154 @@
-/**
- * A synchronous byte channel to PGlite's module, which is five to ten times as fast as PGlite's
- * API.
- */
+/** Turns the calls of the simulation into operations on a database. */
 import type {
-  PostgresTransport,
-  RelationCounterReader,
-  RelationFile,
-} from '../../../app/simulation/postgres/wire/transport-interface.ts'
-import type { DeterministicEnv } from './deterministic-env.ts'
-import { readCatalogInvalidationCount, readNextTransactionId } from './memory-layout.ts'
-import type { PostgresModule } from './pglite-types.ts'
-import { readPostgresSetting } from './read-setting.ts'
-import { createRelationCounterReader } from './relation-counters.ts'
+  BackendReply,
+  LoginSettings,
+  PostgresCluster,
+} from '../../../app/simulation/postgres/wire/cluster-interface.ts'
+import { readInvalidationCount } from './backend-state.ts'
+import { DivergedBackendError } from './latch-waits.ts'
+import { type DatabaseOperation, OperationRunner } from './operation-runner.ts'
+import { firstProcessId, signalNumbers } from './pglite-internals.ts'
+import { dataFolder, type PgliteInstance } from './pglite-module.ts'
+import type { EmscriptenFileNode } from './pglite-types.ts'
 import { PgWireBuffers } from './wire-buffers.ts'
 
-/**
- * The backend terminated, for the reason in `message`. It must be restored from a snapshot or
- * started again.
- */
-class BackendEnded extends Error {}
-
-/**
- * The status of the exception that PGlite's build throws to leave its main loop and handle an
- * error.
- */
-const longJumpStatus = 100
 const initialBufferBytes = 1 << 20
+const protocolVersion = 3 << 16
+const pageBytes = 8_192
+const noBytes = new Uint8Array(0)
 
 /** A port to one instance. The instance can be replaced without affecting users of the port. */
-export class PgliteTransport extends PgWireBuffers implements PostgresTransport {
-  /** The reason the backend terminated, or null while it is running. */
+export class PgliteTransport extends PgWireBuffers implements PostgresCluster {
   ended: string | null = null
-  /**
-   * Called with every request before it is executed. `isTimed` is true for the first request after
-   * the clock was set.
-   */
-  watch: ((timeUs: number, bytes: Uint8Array, isTimed: boolean) => void) | null = null
+  /** Called with every operation before it is applied. */
+  watch: ((operation: DatabaseOperation) => void) | null = null
   /** Set by the owner of the snapshot from which runs start. */
   rewind: (timeUs: number) => boolean = () => false
-  readonly env: DeterministicEnv
-  #module: PostgresModule | null = null
-  #isTimed = false
-  #length = 0
-  #read = 0
-  #written = 0
-  /** The function pointer of the hook that counts statements, once it is needed. */
-  #countingHook: number | null = null
-  #tableStatements = 0
+  #attached: { readonly instance: PgliteInstance; readonly runner: OperationRunner } | null = null
+  /** The time that the next operation sets. */
+  #timeUs: number | null = null
 
-  constructor(module: PostgresModule, env: DeterministicEnv) {
+  constructor() {
     super(initialBufferBytes, initialBufferBytes)
-    this.env = env
-    this.attach(module)
   }
 
-  /** Connects the port to an instance. */
-  attach(module: PostgresModule): void {
-    this.#module = module
+  /** Connects the port to an instance whose image has been loaded. */
+  attach(instance: PgliteInstance): OperationRunner {
+    const runner = new OperationRunner(instance, this)
+    this.#attached = { instance, runner }
     this.ended = null
-    this.#countingHook = null
-    const read = module.addFunction((at, capacity) => this.#toPostgres(at, capacity), 'ipi')
-    const write = module.addFunction((at, length) => this.#fromPostgres(at, length), 'ipi')
-    module._pgl_set_rw_cbs(read, write)
+    return runner
   }
 
   /** Releases the instance so that its memory can be freed. */
   detach(): void {
-    this.#module = null
-  }
-
-  /**
-   * Replays a request that {@link watch} recorded, at its original time, and returns the length of
-   * the response.
-   */
-  repeat(timeUs: number, bytes: Uint8Array, isTimed = true): number {
-    if (isTimed) this.clock(timeUs)
-    this.grow(bytes.length)
-    this.requestBuffer.set(bytes)
-    return this.exec(bytes.length)
+    this.ended = 'closed'
+    this.#attached = null
   }
 
   get waitedUs(): number {
-    return this.env.waitedUs
+    return this.#attached?.instance.system.env.waitedUs ?? 0
   }
 
   get catalogVersion(): number {
-    return readCatalogInvalidationCount(this.#module!)
+    return readInvalidationCount(this.#attached!.instance.system.memory)
   }
 
-  get nextTransactionId(): number {
-    return this.#module === null ? 0 : readNextTransactionId(this.#module)
+  get countsRelations(): boolean {
+    return this.#attached!.runner.backends.countsRelations
   }
 
-  countTableStatements(): number {
-    const module = this.#module
-    if (module === null) return this.#tableStatements
-    // The list is null if a plan reads no table, as in the triggers that report changed rows.
-    this.#countingHook ??= module.addFunction((_rangeTable, tablePermissions) => {
-      if (tablePermissions !== 0) this.#tableStatements++
-      return 1
-    }, 'ippi')
-    // Restoring a snapshot removes the hook.
-    const memory = new DataView(module.HEAPU8.buffer)
-    memory.setUint32(module._ExecutorCheckPerms_hook, this.#countingHook, true)
-    return this.#tableStatements
+  set countsRelations(value: boolean) {
+    this.#attached!.runner.backends.countsRelations = value
   }
 
-  readSetting(name: string): string | null {
-    return this.#module === null ? null : readPostgresSetting(this.#module, name)
-  }
-
-  createCounterReader(relations: readonly RelationFile[]): RelationCounterReader {
-    return createRelationCounterReader(this.#module!, relations)
+  /** Whether a connection waits or has an open transaction. */
+  get isBusy(): boolean {
+    return this.#attached!.runner.backends.listBusy().length > 0
   }
 
   clock(timeUs: number): void {
-    this.#isTimed = true
-    this.env.setClock(timeUs)
+    this.#timeUs = timeUs
   }
 
   exec(length: number): number {
-    const module = this.#module
-    if (this.ended !== null || module === null) throw new BackendEnded(this.ended ?? 'closed')
-    this.watch?.(this.env.timeUs, this.requestBuffer.subarray(0, length), this.#isTimed)
-    this.#isTimed = false
-    this.#length = length
-    this.#read = 0
-    this.#written = 0
+    let reply = this.send(firstProcessId, length)
+    while (reply.state === 'waiting') {
+      this.#endBlockers()
+      reply = this.resume(firstProcessId)
+    }
+    return reply.length
+  }
+
+  /** An idle session can hold only an advisory lock, so idle sessions are ended last. */
+  #endBlockers(): void {
+    const { runner, instance } = this.#attached!
+    const busy = runner.backends.listBusy()
+    const others = instance.system.processes.listIds().filter((id) => id !== firstProcessId)
+    const ids = busy.length > 0 ? busy : others
+    if (ids.length === 0) throw new Error("The owner's backend waits although it is alone.")
+    // All are signaled first, so that none continues when another releases its locks.
+    for (const id of ids) this.signal(id, 'terminate')
+    for (const id of ids) this.resume(id)
+  }
+
+  connect(user: string, settings: LoginSettings): BackendReply {
+    const parameters = [['user', user], ['database', 'postgres'], ...settings].flat()
+    // A zero character would end a value early and could select another account.
+    const text = parameters.map((value) => `${value.replaceAll('\0', '')}\0`).join('')
+    const packet = Buffer.from(`${'\0'.repeat(8)}${text}\0`)
+    packet.writeInt32BE(packet.length, 0)
+    packet.writeInt32BE(protocolVersion, 4)
+    return this.submit('connect', 0, new Uint8Array(packet))!
+  }
+
+  send(processId: number, length: number): BackendReply {
+    return this.submit('send', processId, this.requestBuffer.slice(0, length))!
+  }
+
+  resume(processId: number): BackendReply {
+    return this.submit('resume', processId)!
+  }
+
+  signal(processId: number, signal: 'cancel' | 'terminate'): void {
+    const { SIGINT, SIGTERM } = signalNumbers
+    this.submit('signal', processId, Uint8Array.of(signal === 'cancel' ? SIGINT : SIGTERM))
+  }
+
+  listWoken(): readonly number[] {
+    return this.#attached?.runner.backends.listWoken() ?? []
+  }
+
+  countPages(path: string): number {
+    let node: EmscriptenFileNode | undefined = this.#attached!.instance.module.FS.root
+    for (const name of `${dataFolder}/${path}`.slice(1).split('/'))
+      node = (node?.contents as Record<string, EmscriptenFileNode> | undefined)?.[name]
+    return Math.floor((node?.usedBytes ?? 0) / pageBytes)
+  }
+
+  /** Applies a new operation at the time of the latest call of {@link clock}. */
+  submit(
+    kind: DatabaseOperation['kind'],
+    subject: number,
+    bytes: Uint8Array = noBytes,
+  ): BackendReply | null {
+    const operation = { kind, subject, timeUs: this.#timeUs, bytes }
+    this.#timeUs = null
+    if (this.ended === null) this.watch?.(operation)
+    return this.apply(operation)
+  }
+
+  /** Applies an operation without reporting it to {@link watch}. */
+  apply(operation: DatabaseOperation): BackendReply | null {
+    if (this.ended !== null) throw new Error(this.ended)
     try {
-      // A buffer may contain several messages, and the main loop returns after each one.
-      while (this.#read < length || module._pq_buffer_remaining_data() > 0) runMainLoopOnce(module)
-      module._PostgresSendReadyForQueryIfNecessary()
-      module._pgl_pq_flush()
+      return this.#attached!.runner.run(operation)
     } catch (thrown) {
+      // This is a fault of Orrery, which must not be reported as a failure of the lab's database.
+      if (thrown instanceof DivergedBackendError) throw thrown
       // Emscripten's exceptions are not `Error` objects, but they have a message.
       this.ended = String((thrown as { message?: unknown } | null)?.message ?? thrown)
-      throw new BackendEnded(this.ended)
+      throw new Error(this.ended, { cause: thrown })
     }
-    return this.#written
-  }
-
-  #toPostgres(at: number, capacity: number): number {
-    const count = Math.min(this.#length - this.#read, capacity)
-    this.#module!.HEAPU8.set(this.requestBuffer.subarray(this.#read, this.#read + count), at)
-    this.#read += count
-    return count
-  }
-
-  #fromPostgres(at: number, length: number): number {
-    const end = this.#written + length
-    if (end > this.responseBuffer.length) {
-      const larger = Buffer.allocUnsafe(Math.max(end, 2 * this.responseBuffer.length))
-      larger.set(this.responseBuffer.subarray(0, this.#written))
-      this.responseBuffer = larger
-    }
-    this.responseBuffer.set(this.#module!.HEAPU8.subarray(at, at + length), this.#written)
-    this.#written = end
-    return length
-  }
-}
-
-/**
- * Processes one message. A PostgreSQL error leaves the main loop as an exception and is handled
- * separately.
- */
-function runMainLoopOnce(module: PostgresModule): void {
-  const stack = module.stackSave()
-  try {
-    module._PostgresMainLoopOnce()
-  } catch (thrown) {
-    module.stackRestore(stack)
-    if ((thrown as { status?: number } | null)?.status !== longJumpStatus) throw thrown
-    module._PostgresMainLongJmp()
   }
 }

@@ -51,17 +51,6 @@ export interface EmscriptenFileSystem {
   destroyNode(node: EmscriptenFileNode): void
   unlink(path: string): void
   open(path: string, flags: number): EmscriptenFileStream
-  /** With `isThere`, the file already exists and only its library is loaded. */
-  createPreloadedFile(
-    path: string,
-    name: null,
-    library: WasmModule,
-    canRead: boolean,
-    canWrite: boolean,
-    done: () => void,
-    failed: (error: unknown) => void,
-    isThere: boolean,
-  ): void
 }
 
 type Write = (
@@ -94,34 +83,27 @@ export interface PostgresModule {
   readonly HEAPU8: Uint8Array
   readonly FS: EmscriptenFileSystem
   readonly MEMFS: EmscriptenMemoryFs
-  /** The address of a pointer into PostgreSQL's shared memory. */
-  readonly _TransamVariables: number
-  /** The address of a function pointer that PostgreSQL calls before it executes a plan. */
-  readonly _ExecutorCheckPerms_hook: number
-  /** The address of the pointer to the memory context in which PostgreSQL allocates. */
-  readonly _CurrentMemoryContext: number
   /** Called for each of PostgreSQL's installation files. */
   FS_createDataFile: (path: string, name: null, bytes: Uint8Array) => void
   addFunction(callback: (pointer: number, length: number) => number, signature: string): number
   stackSave(): number
   stackRestore(pointer: number): void
-  _pgl_set_rw_cbs(read: number, write: number): void
-  _AllocSetContextCreateInternal(
-    parent: number,
-    name: number,
-    minBytes: number,
-    firstBlockBytes: number,
-    maxBlockBytes: number,
-  ): number
-  /** Returns the address of the value, or 0. */
-  _GetConfigOption(nameAt: number, isMissingAllowed: number, isRestricted: number): number
-  _MemoryContextDelete(context: number): void
-  _OidFunctionCall1Coll(oid: number, collation: number, argument: number): number
-  _pgl_pq_flush(): void
-  _PostgresMainLoopOnce(): void
-  _PostgresMainLongJmp(): void
-  _PostgresSendReadyForQueryIfNecessary(): void
-  _pq_buffer_remaining_data(): number
+}
+
+/** The functions of PostgreSQL that Orrery calls. `patch-wasm.ts` exports some of them. */
+export interface PostgresExports {
+  malloc(bytes: number): number
+  raise(signal: number): number
+  pgl_set_rw_cbs(read: number, write: number): void
+  /** Creates the client's connection and loads the rules of authentication. */
+  pgl_startPGlite(): void
+  pgl_pq_flush(): void
+  pq_buffer_remaining_data(): number
+  InitProcess(): void
+  ProcessStartupPacket(port: number, isSslDone: number, isGssDone: number): number
+  PostgresMain(databaseAt: number, userAt: number): void
+  PostgresMainLoopOnce(): void
+  PostgresMainLongJmp(): void
 }
 
 /** The system calls that create state outside PostgreSQL's memory. */
@@ -130,15 +112,29 @@ export interface EmscriptenSystemCalls {
   __syscall_openat(folder: number, pathAt: number, flags: number, more: number): number
   /** Writes two file descriptors to an address. */
   __syscall_pipe2(at: number, flags: number): number
-  /** `handle` is the address of the library's descriptor. */
-  _dlopen_js(handle: number): number
+  /** Grows the memory to at least this size, or returns false. */
+  emscripten_resize_heap(bytes: number): boolean
 }
 
 /** An opaque compiled module. */
 export type WasmModule = object & { readonly wasm?: never }
 export type WasmImports = Record<string, Record<string, unknown>>
 export interface WasmInstance {
-  readonly exports: { emscripten_get_sbrk_ptr(): number }
+  readonly exports: PostgresExports
+}
+
+type ImportedFunction = (...values: number[]) => unknown
+
+/** Replaces an imported function, and keeps the signature that Emscripten attached to it. */
+export function replaceImport(
+  imports: WasmImports,
+  name: string,
+  wrap: (original: ImportedFunction) => ImportedFunction,
+): void {
+  const original = imports.env![name] as ImportedFunction & { sig?: string }
+  const replacement = Object.assign(wrap(original), { sig: original.sig })
+  for (const namespace of Object.values(imports))
+    if (Object.hasOwn(namespace, name)) namespace[name] = replacement
 }
 
 /** The required subset of the standard WebAssembly object, which Node's types omit. */
@@ -147,7 +143,6 @@ export const webAssemblyApi = (
     WebAssembly: {
       compile(bytes: Uint8Array): Promise<WasmModule>
       instantiate(module: WasmModule, imports: WasmImports): Promise<WasmInstance>
-      readonly Module: new (bytes: Uint8Array) => WasmModule
     }
   }
 ).WebAssembly

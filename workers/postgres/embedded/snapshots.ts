@@ -1,254 +1,78 @@
 /**
- * Byte-exact snapshots of an embedded PostgreSQL's WebAssembly memory and in-memory files, which
- * restore in milliseconds. Snapshots share unchanged data in 64 KB memory chunks and 8 KB file
- * pages. The implementation depends on PGlite's internals, so its version is pinned and
- * `probe.test.ts` compares restored databases with new ones.
- *
- * Memory changes are found by comparison (`memory-snapshot.ts`), and file changes by hooks.
+ * Byte-exact snapshots of an embedded PostgreSQL with all of its backends, including those that
+ * wait. They restore in milliseconds, and they share whatever did not change.
  */
+import type { Backends, BackendsState } from './backends.ts'
+import { type FileSnapshot, FileSnapshotter } from './file-snapshots.ts'
+import type { SystemState } from './operating-system.ts'
+import type { PgliteInstance } from './pglite-module.ts'
+import type { EmscriptenFileStream } from './pglite-types.ts'
+import type { DescriptorTable } from './process-table.ts'
+import type { MemoryImage } from './tracked-memory.ts'
 
-import { type WasmMemorySnapshot, WasmMemorySnapshotter } from './memory-snapshot.ts'
-import type { EmscriptenFileNode, EmscriptenFileStream, PostgresModule } from './pglite-types.ts'
-import {
-  filePageSizeLog2,
-  listAllFileNodes,
-  watchDirectoryChanges,
-  watchFileAttributes,
-  watchFileWrites,
-} from './track-file-changes.ts'
-
-const noPages: ReadonlyMap<number, Uint8Array> = new Map()
-
-/**
- * The backing array of a file. `pages` holds the pages that differ from `base`, except for those in
- * `written`.
- */
-interface FileContent {
-  readonly live: Uint8Array
-  /** The original pages, each copied before its first write. */
-  readonly base: Map<number, Uint8Array>
-  pages: ReadonlyMap<number, Uint8Array>
-  readonly written: Set<number>
+interface SavedDescriptor {
+  readonly stream: EmscriptenFileStream
+  readonly fields: object
+  readonly shared: object
 }
 
-interface NodeState {
-  readonly node: EmscriptenFileNode
-  readonly name: string
-  readonly parent: EmscriptenFileNode
-  readonly next: EmscriptenFileNode | null
-  readonly mode: number
-  readonly usedBytes: number
-  readonly content: FileContent | null
-  readonly pages: ReadonlyMap<number, Uint8Array>
-  readonly entries: Record<string, EmscriptenFileNode> | null
-}
-
-/** A snapshot, which is opaque outside {@link PostgresSnapshotManager}. */
+/** A snapshot, which is opaque outside {@link PostgresSnapshotter}. */
 export interface PostgresSnapshot {
-  readonly memory: WasmMemorySnapshot
-  readonly nodes: ReadonlyMap<EmscriptenFileNode, NodeState>
-  readonly names: readonly (EmscriptenFileNode | null | undefined)[]
-  readonly streams: readonly ({
-    stream: EmscriptenFileStream
-    fields: object
-    shared: object
-  } | null)[]
-  readonly nextInode: number
-  readonly path: string
-  /** The number of bytes that are not shared with an earlier snapshot. */
-  readonly ownBytes: number
+  readonly memory: MemoryImage
+  readonly system: SystemState
+  readonly backends: BackendsState
+  readonly files: FileSnapshot
+  readonly descriptors: ReadonlyMap<number, readonly (SavedDescriptor | null)[]>
 }
 
-/** Takes and restores snapshots between statements. Each instance must have only one manager. */
-export class PostgresSnapshotManager {
-  /** The state of the instance when the manager was created. */
-  readonly first: PostgresSnapshot
-  readonly #module: PostgresModule
-  readonly #memory: WasmMemorySnapshotter
-  readonly #contents = new WeakMap<Uint8Array, FileContent>()
-  readonly #written = new Set<FileContent>()
-  /** The saved entries of each directory that has not changed since they were saved. */
-  readonly #entries = new WeakMap<EmscriptenFileNode, Record<string, EmscriptenFileNode>>()
-  /** The snapshot that was last taken or restored, and the nodes that have changed since. */
-  #last: PostgresSnapshot | null = null
-  readonly #touched = new Set<EmscriptenFileNode>()
-  /**
-   * The snapshot that matches the name and location of every node, or null after a rename or
-   * removal.
-   */
-  #layoutSnapshot: PostgresSnapshot | null = null
-  /** The entries created since then. Creating an entry does not move any other. */
-  #added: { readonly folder: EmscriptenFileNode; readonly name: string }[] = []
+const saveDescriptors = (table: DescriptorTable): (SavedDescriptor | null)[] =>
+  Array.from(table, (stream) =>
+    stream ? { stream, fields: { ...stream }, shared: { ...stream.shared } } : null,
+  )
 
-  /** `breakAt` and `chunks` are passed to the memory snapshotter. */
-  constructor(module: PostgresModule, breakAt: number, chunks: readonly Buffer[]) {
-    this.#module = module
-    this.#memory = new WasmMemorySnapshotter(module, breakAt, chunks)
-    watchFileAttributes(module, (node) => this.#touched.add(node))
-    watchFileWrites(module, (node, from, to) => this.#touch(node, from, to))
-    watchDirectoryChanges(module, (folder, name) => {
-      this.#entries.delete(folder)
-      if (name === undefined) this.#layoutSnapshot = null
-      else this.#added.push({ folder, name })
-    })
-    this.first = this.#capture(this.#memory.last())
+const restoreDescriptors = (saved: readonly (SavedDescriptor | null)[]): DescriptorTable =>
+  saved.map((descriptor) => {
+    if (descriptor === null) return null
+    Object.assign(descriptor.stream.shared, descriptor.shared)
+    return Object.assign(descriptor.stream, descriptor.fields)
+  })
+
+/** Takes and restores snapshots between requests. Each instance must have only one. */
+export class PostgresSnapshotter {
+  readonly #instance: PgliteInstance
+  readonly #backends: Backends
+  readonly #files: FileSnapshotter
+
+  constructor(instance: PgliteInstance, backends: Backends) {
+    this.#instance = instance
+    this.#backends = backends
+    this.#files = new FileSnapshotter(instance.module)
   }
 
-  /** Takes a snapshot of the current state. */
-  take(): PostgresSnapshot {
-    return this.#capture(this.#memory.take())
-  }
-
-  #capture(memory: WasmMemorySnapshot): PostgresSnapshot {
-    const { FS } = this.#module
-    const pagedBytes = this.#takePages()
-    const nodes = new Map<EmscriptenFileNode, NodeState>()
-    for (const node of listAllFileNodes(this.#module)) nodes.set(node, this.#captureNode(node))
-    const state: PostgresSnapshot = {
+  /** Pass the memory if it is known, to avoid a comparison. */
+  take(memory = this.#instance.system.saveMemory()): PostgresSnapshot {
+    const { system, module } = this.#instance
+    const { descriptors, currentId } = system.processes
+    const tables = [...descriptors, [currentId, module.FS.streams] as const]
+    return {
       memory,
-      nodes,
-      names: FS.nameTable.slice(),
-      streams: FS.streams.map((stream) =>
-        stream ? { stream, fields: { ...stream }, shared: { ...stream.shared } } : null,
-      ),
-      nextInode: FS.nextInode,
-      path: FS.currentPath,
-      ownBytes: memory.ownBytes + pagedBytes,
-    }
-    this.#layoutSnapshot = state
-    this.#added = []
-    this.#last = state
-    this.#touched.clear()
-    return state
-  }
-
-  /** Restores a snapshot byte for byte. */
-  restore(state: PostgresSnapshot): void {
-    this.#memory.restore(state.memory)
-    for (const node of this.#last === state ? this.#touched : state.nodes.keys()) {
-      const saved = state.nodes.get(node)
-      if (saved !== undefined) this.#restoreFile(saved)
-    }
-    this.#last = state
-    this.#touched.clear()
-    if (this.#layoutSnapshot === state) this.#removeAdded()
-    else this.#restoreLayout(state)
-    this.#added = []
-    const { FS } = this.#module
-    FS.nextInode = state.nextInode
-    FS.currentPath = state.path
-    FS.streams.length = state.streams.length
-    for (const [fd, saved] of state.streams.entries()) {
-      if (saved !== null) {
-        Object.assign(saved.stream, saved.fields)
-        Object.assign(saved.stream.shared, saved.shared)
-      }
-      FS.streams[fd] = saved?.stream ?? null
+      system: system.state,
+      backends: this.#backends.state,
+      files: this.#files.take(),
+      descriptors: new Map(tables.map(([id, table]) => [id, saveDescriptors(table)])),
     }
   }
 
-  /** Saves the pages written since the last snapshot and returns their size in bytes. */
-  #takePages(): number {
-    let ownBytes = 0
-    for (const content of this.#written) {
-      const pages = new Map(content.pages)
-      for (const page of content.written) {
-        const bytes = content.live.slice(page << filePageSizeLog2, (page + 1) << filePageSizeLog2)
-        pages.set(page, bytes)
-        ownBytes += bytes.length
-      }
-      content.pages = pages
-      content.written.clear()
-    }
-    this.#written.clear()
-    return ownBytes
-  }
-
-  #captureNode(node: EmscriptenFileNode): NodeState {
-    const { FS } = this.#module
-    const { name, parent, mode, usedBytes } = node
-    const content = FS.isFile(mode) ? this.#getContent(node.contents as Uint8Array) : null
-    const isFolder = FS.isDir(mode) && node.contents !== undefined
-    let entries = isFolder ? (this.#entries.get(node) ?? null) : null
-    if (isFolder && entries === null) {
-      entries = { ...(node.contents as Record<string, EmscriptenFileNode>) }
-      this.#entries.set(node, entries)
-    }
-    const next = node.name_next
-    const pages = content?.pages ?? noPages
-    return { node, name, parent, next, mode, usedBytes, content, pages, entries }
-  }
-
-  /** A file's initial bytes may be in a signed array. Any byte array works here. */
-  #getContent(live: Uint8Array): FileContent {
-    let content = this.#contents.get(live)
-    if (content === undefined) {
-      content = { live, base: new Map(), pages: noPages, written: new Set() }
-      this.#contents.set(live, content)
-    }
-    return content
-  }
-
-  #restoreFile({ node, mode, usedBytes, content, pages }: NodeState): void {
-    node.mode = mode
-    if (content === null) return
-    this.#restoreContent(content, pages)
-    node.contents = content.live
-    node.usedBytes = usedBytes
-  }
-
-  #removeAdded(): void {
-    for (const { folder, name } of this.#added.reverse()) {
-      const entries = folder.contents as Record<string, EmscriptenFileNode>
-      // Creating the entry may have failed.
-      if (entries[name] !== undefined) this.#module.FS.destroyNode(entries[name])
-      delete entries[name]
-    }
-  }
-
-  #restoreLayout(state: PostgresSnapshot): void {
-    for (const { node, name, parent, next, entries } of state.nodes.values()) {
-      node.name = name
-      node.parent = parent
-      node.name_next = next
-      if (entries === null || this.#entries.get(node) === entries) continue
-      node.contents = { ...entries }
-      this.#entries.set(node, entries)
-    }
-    const { nameTable } = this.#module.FS
-    nameTable.length = state.names.length
-    for (let i = 0; i < state.names.length; i++) nameTable[i] = state.names[i]
-    this.#layoutSnapshot = state
-  }
-
-  #restoreContent(content: FileContent, pages: ReadonlyMap<number, Uint8Array>): void {
-    if (content.pages === pages && content.written.size === 0) return
-    const { live, base, written } = content
-    for (const page of new Set([...written, ...content.pages.keys(), ...pages.keys()])) {
-      const saved = pages.get(page)
-      if (!written.has(page) && content.pages.get(page) === saved) continue
-      live.set(saved ?? base.get(page)!, page << filePageSizeLog2)
-    }
-    content.pages = pages
-    written.clear()
-    this.#written.delete(content)
-  }
-
-  /**
-   * Records the pages that are about to be written. A file that grows gets a new array, which no
-   * snapshot references.
-   */
-  #touch(node: EmscriptenFileNode, from: number, to: number): void {
-    this.#touched.add(node)
-    const content = this.#contents.get(node.contents as Uint8Array)
-    if (content === undefined) return
-    const { live, base, written } = content
-    this.#written.add(content)
-    const end = Math.min(to, live.length)
-    for (let page = from >>> filePageSizeLog2; page << filePageSizeLog2 < end; page++) {
-      written.add(page)
-      if (!base.has(page))
-        base.set(page, live.slice(page << filePageSizeLog2, (page + 1) << filePageSizeLog2))
+  restore(snapshot: PostgresSnapshot): void {
+    const { system, module } = this.#instance
+    system.restore(snapshot.system, snapshot.memory)
+    this.#backends.state = snapshot.backends
+    this.#files.restore(snapshot.files)
+    const { descriptors, currentId } = system.processes
+    descriptors.clear()
+    for (const [id, saved] of snapshot.descriptors) {
+      if (id === currentId) module.FS.streams = restoreDescriptors(saved)
+      else descriptors.set(id, restoreDescriptors(saved))
     }
   }
 }

@@ -3,13 +3,14 @@
  * state.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { imageBootstrapSql } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
 import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
 import { buildPostgresImage } from './build-startup-image.ts'
 import type { EmbeddedDatabase } from './database.ts'
+import { stackRange } from './pglite-internals.ts'
 import type { EmscriptenFileNode } from './pglite-types.ts'
 
 /**
@@ -17,16 +18,9 @@ import type { EmscriptenFileNode } from './pglite-types.ts'
  */
 export async function loadTestPostgresImage(): Promise<Uint8Array> {
   const hash = createHash('sha256').update(imageBootstrapSql)
-  for (const name of [
-    'build-startup-image.ts',
-    'image-format.ts',
-    'pglite-module.ts',
-    'unpack-data-directory.ts',
-    'track-file-changes.ts',
-    'deterministic-env.ts',
-  ]) {
-    hash.update(readFileSync(new URL(name, import.meta.url)))
-  }
+  const folder = new URL('.', import.meta.url)
+  for (const name of readdirSync(folder).sort())
+    if (!name.includes('test')) hash.update(readFileSync(new URL(name, folder)))
   const file = path.join(os.tmpdir(), `orrery-image-${hash.digest('hex').slice(0, 16)}`)
   if (!existsSync(file)) {
     const image = await buildPostgresImage()
@@ -51,10 +45,13 @@ export const queryPrintableText = (database: EmbeddedDatabase, sql: string): str
 
 /** Hashes the used memory and every file, directory, and descriptor. */
 export function hashDatabaseState({ instance }: Pick<EmbeddedDatabase, 'instance'>): string {
-  const { module, breakAt } = instance!
-  const { FS, HEAPU8 } = module
-  const used = new DataView(HEAPU8.buffer).getUint32(breakAt, true)
-  const hash = createHash('sha256').update(HEAPU8.subarray(0, used))
+  const { module, system } = instance!
+  const { FS } = module
+  const hash = createHash('sha256').update(JSON.stringify(system.state))
+  const ranges = [...system.processes.listPrivateRanges(), ...system.processes.listOwnedRanges()]
+  // How deep the stack has ever been is not part of the state.
+  for (const { from, to } of [...ranges, system.shared.usedRange])
+    hash.update(system.memory.bytes.subarray(to === stackRange.to ? stackRange.from : from, to))
   const walk = (folder: EmscriptenFileNode, at: string) => {
     for (const [name, node] of Object.entries(
       folder.contents as Record<string, EmscriptenFileNode>,

@@ -20,14 +20,13 @@ import {
 import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { imageBootstrapSql } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
-import { createPgServerRolesSql, postgresSuperuserName } from './accounts.ts'
 import { type PostgresAddress, SocketConnection } from './connection.ts'
 import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './data-directory-cache.ts'
 import { type PostgresBinaries, postgresProcessEnv, shortenWindowsPath } from './find-binaries.ts'
 import { startWithPgCtl } from './pg-ctl.ts'
-import { buildVirtualClockSql } from './virtual-clock.ts'
 import { keepFile, watchdogScript } from './watchdog.ts'
+
+export const postgresSuperuserName = 'orrery'
 
 const isWindows = process.platform === 'win32'
 /** PostgreSQL does not run as root, so root starts it as `nobody`, which needs no new account. */
@@ -59,10 +58,6 @@ const getSettings = (major: number): Readonly<Record<string, string | number>> =
   shared_buffers: '16MB',
   max_connections: 400,
   timezone: 'UTC',
-  // A blocked backend reports its lock wait on its own connection, after the deadlock check.
-  deadlock_timeout: '1ms',
-  log_lock_waits: 'on',
-  client_min_messages: 'log',
   log_min_messages: 'fatal',
   ...(major < 18 ? {} : { io_method: 'sync' }),
 })
@@ -73,8 +68,6 @@ export interface PostgresLaunchOptions {
   readonly temporary: string
   /** Orrery's folder in the user's cache directory, or null if there is none. */
   readonly cache: string | null
-  /** Omits Orrery's functions and its virtual clock, for comparisons with plain PostgreSQL. */
-  readonly isUnmodified?: boolean
 }
 
 export interface RunningPostgresServer {
@@ -87,18 +80,11 @@ export interface RunningPostgresServer {
 export async function launchPostgresServer(
   options: PostgresLaunchOptions,
 ): Promise<RunningPostgresServer> {
-  const { cache, isUnmodified = false } = options
+  const { cache } = options
   const programs = { ...options.programs, folder: shortenWindowsPath(options.programs.folder) }
   const temporary = shortenWindowsPath(options.temporary)
   removeAbandonedFolders(temporary)
-  const scripts = [
-    imageBootstrapSql,
-    buildVirtualClockSql(programs.major),
-    changesSql,
-    createPgServerRolesSql,
-  ]
-  const sql = isUnmodified ? '' : scripts.join('\n')
-  const key = [programs.folder, programs.version, sql].join('\0')
+  const key = [programs.folder, programs.version].join('\0')
   const name = `postgres-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`
   const fromCache = await inNewFolder(temporary, async (folder) => {
     if (cache === null || !restoreDataDirectoryTemplate(cache, name, path.join(folder, 'data')))
@@ -109,7 +95,7 @@ export async function launchPostgresServer(
   })
   if (fromCache !== null) return fromCache
   return inNewFolder(temporary, async (folder) => {
-    await createDataDirectory(programs, folder, sql)
+    await createDataDirectory(programs, folder)
     if (cache !== null) storeDataDirectoryTemplate(cache, name, path.join(folder, 'data'))
     return start(programs, folder)
   })
@@ -176,21 +162,16 @@ function setOwnership(folder: string): void {
   })
 }
 
-/** Creates `folder/data` with one database, in which `sql` has run. This takes a few seconds. */
-async function createDataDirectory(
-  programs: PostgresBinaries,
-  folder: string,
-  sql: string,
-): Promise<void> {
+/** Creates `folder/data` with one database. This takes a few seconds. */
+async function createDataDirectory(programs: PostgresBinaries, folder: string): Promise<void> {
   if (serverUser.uid !== undefined) chownSync(folder, serverUser.uid, serverUser.gid)
   runInitdb(programs, folder)
   const server = await start(programs, folder, true)
   try {
     await recreateDatabaseInUtf8(server.address, programs.major)
     const connection = await SocketConnection.open(server.address, postgresSuperuserName)
-    // A lab can read transaction IDs, so the number of transactions here affects fingerprints.
     await connection.query(`alter database template0 is_template false;
-      alter database template1 is_template false; ${sql}`)
+      alter database template1 is_template false`)
     for (const name of ['template1', 'template0']) await connection.query(`drop database ${name}`)
     await connection.query('checkpoint')
     connection.close()
@@ -216,16 +197,6 @@ async function recreateDatabaseInUtf8(address: PostgresAddress, major: number): 
   )
   connection.close()
 }
-
-/** Counts DDL commands, because reloading the tables does not undo them. */
-const changesSql = `
-create sequence orrery.changes;
-create function orrery.count_change() returns event_trigger
-  language plpgsql security definer set search_path = pg_catalog as $$
-begin
-  perform pg_catalog.nextval('orrery.changes');
-end $$;
-create event trigger orrery_changes on ddl_command_end execute function orrery.count_change();`
 
 function runInitdb({ folder: programs }: PostgresBinaries, folder: string): void {
   const password = randomBytes(16).toString('hex')

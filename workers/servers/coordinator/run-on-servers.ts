@@ -59,7 +59,7 @@ async function execute(
   inputs: RunInputs,
   post: PostMessage,
 ): Promise<EndedRun | RunProblem> {
-  const { machine } = runner.files.servers!
+  const machine = runner.files.machine!
   const node = findNodeProgram(machine)
   if (process.platform === 'win32')
     return createProblem(

@@ -9,10 +9,13 @@ import { unprivilegedRowHistorySql } from '../../../app/simulation/postgres/sql/
 import { getServiceSchema, quoteSqlIdentifier } from '../../../app/simulation/postgres/sql/roles.ts'
 import type { DatabasePlan } from '../../../app/simulation/session/realm-api.ts'
 import type { MachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
-import { postgresSuperuserName } from '../../postgres/server/accounts.ts'
 import { findCacheFolder } from '../../postgres/server/data-directory-cache.ts'
 import { formatMissingPostgresMessage } from '../../postgres/server/find-binaries.ts'
-import { launchPostgresServer, type RunningPostgresServer } from '../../postgres/server/launch.ts'
+import {
+  launchPostgresServer,
+  postgresSuperuserName,
+  type RunningPostgresServer,
+} from '../../postgres/server/launch.ts'
 import { findMachinePostgres } from '../../postgres/server/managed-installation.ts'
 import type { InfrastructureRequest } from '../interprocess/infrastructure-messages.ts'
 import { connectTimeoutMs, migrationsTable } from '../interprocess/pg-connection.ts'
@@ -20,7 +23,7 @@ import type { DatabaseLogin } from '../interprocess/process-messages.ts'
 import { createConnectionError, describeError } from './server-errors.ts'
 
 /** Restores the defaults that the launcher changes for the sake of the simulation. */
-const defaultSettings = { deadlock_timeout: '1s', log_lock_waits: 'off', synchronous_commit: 'on' }
+const defaultSettings = { synchronous_commit: 'on' }
 
 export class RunDatabases {
   readonly logins: DatabaseLogin[] = []
@@ -67,7 +70,7 @@ export class RunDatabases {
     const programs = findMachinePostgres(machine)
     if (programs === null) throw new Error(formatMissingPostgresMessage(machine.postgres))
     const { temporary } = machine
-    const options = { programs, temporary, cache: findCacheFolder(machine), isUnmodified: true }
+    const options = { programs, temporary, cache: findCacheFolder(machine) }
     this.#privateServer = await launchPostgresServer(options)
     // This host does not run on Windows, so the server listens on a socket in its own folder.
     const socket = (this.#privateServer.address.to as { path: string }).path
@@ -78,7 +81,7 @@ export class RunDatabases {
 
   async #createDatabase(admin: pg.Client, plan: DatabasePlan): Promise<void> {
     const { runId, history } = this.#request
-    const { services, isShared, sessions: poolSize = 1 } = plan
+    const { services, isShared, poolSize } = plan
     const database = `${runId}_${this.#databases.length + 1}`
     this.#databases.push(database)
     if (this.#privateServer === null)

@@ -2,6 +2,7 @@
 import type pg from 'pg'
 import type { RunProblem } from '../../../app/model/protocol/run-types.ts'
 import type { TableDefinition } from '../../../app/model/trace/format.ts'
+import type { ServiceMigration } from '../../../app/simulation/postgres/prepared-database.ts'
 import {
   buildFromSql,
   createTableLocator,
@@ -9,12 +10,11 @@ import {
   firstRowsLimit,
   toTableDefinition,
   toTableState,
-} from '../../../app/simulation/postgres/embedded/read-tables.ts'
+} from '../../../app/simulation/postgres/tables/read-tables.ts'
 import {
   type CatalogTable,
   catalogTablesSql,
-} from '../../../app/simulation/postgres/embedded/schema-cache.ts'
-import type { ServiceMigration } from '../../../app/simulation/postgres/prepared-database.ts'
+} from '../../../app/simulation/postgres/tables/schema-cache.ts'
 import { createMigrationProblem } from '../../../app/simulation/session/realm-api.ts'
 import { listTableColumnsSql } from '../../postgres/copy-tables.ts'
 import type { FinalTables } from '../interprocess/infrastructure-messages.ts'

@@ -4,9 +4,11 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { EventKind } from '../../../app/model/trace/format.ts'
-import { transactionMisuseErrors } from '../../../app/simulation/postgres/embedded/job-executor.ts'
 import { addPgErrorHint } from '../../../app/simulation/postgres/sql/error-hints.ts'
-import { explainSqlParameterCountMismatch } from '../../../app/simulation/postgres/sql/rejected-statements.ts'
+import {
+  explainSqlParameterCountMismatch,
+  transactionMisuseErrors,
+} from '../../../app/simulation/postgres/sql/rejected-statements.ts'
 import {
   createPgError,
   type DatabaseErrorFields,
@@ -68,7 +70,7 @@ export class DatabaseClient {
       this.#driverSessions.delete(sessionId)
       return
     }
-    if (control === 'connect') this.#openDriverSession(sessionId)
+    if (control === 'connect') this.#openDriverSession(job)
     const endOperation = this.pending.begin()
     const connection =
       sessionId !== 0
@@ -115,10 +117,10 @@ export class DatabaseClient {
     this.#respond({ id, result, error, row, isTransactionEnded })
   }
 
-  #openDriverSession(lostSessionId: number): void {
+  #openDriverSession({ sessionId: lostSessionId, driverOptions }: DatabaseThreadRequest): void {
     const onLost = (error: DatabaseErrorFields) =>
       this.#respond({ id: 0, result: null, error, row: 0, isTransactionEnded: true, lostSessionId })
-    const connection = new DatabaseConnection(this.#login, onLost)
+    const connection = new DatabaseConnection(this.#login, driverOptions?.loginSettings, onLost)
     connection.onNotification = (notification) =>
       this.#respond({ sessionId: lostSessionId, row: 0, notifications: [notification] })
     this.#driverSessions.set(lostSessionId, connection)

@@ -5,16 +5,19 @@ import {
   markParseError,
   screenDriverStatement,
 } from '../../../app/simulation/postgres/driver-options.ts'
-import { RowChangeLog } from '../../../app/simulation/postgres/embedded/change-log.ts'
-import { classifyStatement } from '../../../app/simulation/postgres/embedded/classify-statement.ts'
-import { transactionMisuseErrors } from '../../../app/simulation/postgres/embedded/job-executor.ts'
-import { createTableLocator } from '../../../app/simulation/postgres/embedded/read-tables.ts'
 import type { CommittedRowChange } from '../../../app/simulation/postgres/session-types.ts'
 import {
   installRowHistoryTriggersSql,
   removeHistoryTriggersFromPlan,
 } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
-import { getUnsupportedStatementError } from '../../../app/simulation/postgres/sql/rejected-statements.ts'
+import { classifyStatement } from '../../../app/simulation/postgres/sql/classify-statement.ts'
+import {
+  getUnsupportedStatementError,
+  transactionMisuseErrors,
+} from '../../../app/simulation/postgres/sql/rejected-statements.ts'
+import { RowChangeLog } from '../../../app/simulation/postgres/tables/change-log.ts'
+import { createTableLocator } from '../../../app/simulation/postgres/tables/read-tables.ts'
+import type { LoginSettings } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { isBinaryParam, isJsonType } from '../../../app/simulation/postgres/wire/encode-params.ts'
 import {
   type DatabaseErrorFields,
@@ -50,8 +53,6 @@ export class DatabaseConnection {
   fatalError: DatabaseErrorFields | null = null
   isInTransaction = false
   onNotification: ((notification: PgNotification) => void) | null = null
-  /** The `processID` of the service's client, by which it recognizes its own notifications. */
-  #clientProcessId = 0
   readonly #login: DatabaseLogin
   readonly #client: Promise<pg.Client>
   readonly #history: RowChangeLog
@@ -60,20 +61,19 @@ export class DatabaseConnection {
   #lastStatement: Promise<unknown>
 
   /** `onLost` is called if the server closes the connection between two statements. */
-  constructor(login: DatabaseLogin, onLost: (error: DatabaseErrorFields) => void = () => {}) {
+  constructor(
+    login: DatabaseLogin,
+    settings: LoginSettings = [],
+    onLost: (error: DatabaseErrorFields) => void = () => {},
+  ) {
     this.#login = login
     this.#history = new RowChangeLog(createTableLocator(login.services, login.isShared))
-    this.#client = connectAsService(login).then((client) => {
+    this.#client = connectAsService(login, settings).then((client) => {
       client.on('notice', ({ code = '', schema = '', table = '', message: row = '' }) => {
         if (code.startsWith('HIST')) this.#notices.push({ code, schema, table, row })
       })
       client.on('notification', ({ processId, channel, payload = '' }) => {
-        const isOwn = processId === Reflect.get(client, 'processID')
-        this.onNotification?.({
-          processId: isOwn ? this.#clientProcessId : processId,
-          channel,
-          payload,
-        })
+        this.onNotification?.({ processId, channel, payload })
       })
       client.on('error', (error) => {
         if (this.fatalError !== null) return
@@ -92,7 +92,6 @@ export class DatabaseConnection {
 
   /** Executes a request after the earlier ones. The promise never rejects. */
   execute(job: DatabaseThreadRequest): Promise<StatementOutcome> {
-    this.#clientProcessId = job.processId ?? 0
     const outcome = this.#lastStatement.then(() => this.#executeNow(job))
     this.#lastStatement = outcome
     return outcome
@@ -133,7 +132,7 @@ export class DatabaseConnection {
     job: DatabaseThreadRequest,
     options: DriverOptions,
   ): Promise<QueryResult> {
-    const { name, restoreSql } = options
+    const { name } = options
     const { open, idle } = PgTransactionStatus
     // In a transaction that has already failed, the commands for an open one have no effect.
     const screening = screenDriverStatement(options, this.isInTransaction ? open : idle)
@@ -144,18 +143,18 @@ export class DatabaseConnection {
       step = screening.next(await response.then(() => null, toErrorFields))
     }
     if (step.value !== null) throw new StatementError(step.value)
-    const result = await this.#send(client, job).catch((error) => {
+    return this.#send(client, job).catch((error) => {
       const { parsedStatements } = client.connection as unknown as { parsedStatements: object }
       if (name === undefined || name in parsedStatements) throw error
       throw new StatementError(markParseError(toErrorFields(error)))
     })
-    if (restoreSql !== undefined) await client.query(restoreSql)
-    return result
   }
 
   async #send(client: pg.Client, job: DatabaseThreadRequest): Promise<QueryResult> {
     const { control, sql } = job
     if (control === 'none') return this.#query(client, job)
+    if (control === 'connect')
+      return { ...emptyResult, processId: Reflect.get(client, 'processID') }
     if (control === 'migrate') await applyMigration(client, this.#login, sql)
     else if (control === 'begin') await queryAsText(client, `begin ${sql}`)
     else if (control === 'rollback') await client.query('rollback')

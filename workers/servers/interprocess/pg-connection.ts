@@ -1,13 +1,14 @@
 /** A `pg` connection that logs in as a service and returns results in text form. */
 import { createHash } from 'node:crypto'
 import pg from 'pg'
-import { transactionMisuseErrors } from '../../../app/simulation/postgres/embedded/job-executor.ts'
 import {
-  buildRowHistorySettingSql,
+  buildRowHistoryLoginSetting,
   installRowHistoryTriggersSql,
   internalSchemaName,
 } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
-import { buildSessionSetupSql } from '../../../app/simulation/postgres/sql/roles.ts'
+import { transactionMisuseErrors } from '../../../app/simulation/postgres/sql/rejected-statements.ts'
+import { getServiceSearchPath } from '../../../app/simulation/postgres/sql/roles.ts'
+import type { LoginSettings } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import {
   decodePgText,
   getDecoderForOid,
@@ -30,17 +31,32 @@ const textTypes = { getTypeParser: () => (text: string) => text } as pg.CustomTy
 /** The table that records which migrations have been applied. */
 export const migrationsTable = `${internalSchemaName}.migrations`
 
-export async function connectAsService(login: DatabaseLogin): Promise<pg.Client> {
+/** `settings` become defaults of the session. */
+export async function connectAsService(
+  login: DatabaseLogin,
+  settings: LoginSettings = [],
+): Promise<pg.Client> {
   const { url, service, isShared, history } = login
-  const client = new pg.Client({ connectionString: url, connectionTimeoutMillis: connectTimeoutMs })
+  const allSettings: LoginSettings = [
+    ['search_path', getServiceSearchPath(service, isShared)],
+    ['timezone', 'UTC'],
+    ['datestyle', 'ISO, MDY'],
+    ['client_min_messages', 'error'],
+    ...settings,
+    buildRowHistoryLoginSetting(history),
+  ]
+  // The server splits the options at every space that no backslash precedes.
+  const options = allSettings
+    .map((setting) => `-c ${setting.join('=').replace(/[\s\\]/g, '\\$&')}`)
+    .join(' ')
+  const client = new pg.Client({
+    connectionString: url,
+    options,
+    connectionTimeoutMillis: connectTimeoutMs,
+  })
   // A broken connection also fails the current query and the next one, which report it.
   client.on('error', () => {})
   await client.connect()
-  const formats =
-    "set timezone = 'UTC'; set datestyle = 'ISO, MDY'; set client_min_messages = error"
-  await client.query(
-    `${buildSessionSetupSql(service, isShared)}; ${formats}; ${buildRowHistorySettingSql(history)}`,
-  )
   return client
 }
 

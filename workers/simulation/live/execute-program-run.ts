@@ -102,7 +102,7 @@ export function executeProgramRun(
   const { hasFixedDate, program, ...scope } = options!
   const liveRecording: LiveRecording = {
     kind: 'live',
-    program: { ...program!, usesServer: runner.pool.isServerInstalled() },
+    program: program!,
     epochMs: hasFixedDate ? fixedEpochMs : Date.now(),
     endMs: 0,
     ...scope,

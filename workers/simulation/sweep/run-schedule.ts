@@ -1,10 +1,8 @@
 /** Runs one schedule of a sweep on restored databases. */
 
 import type { RunProblem, RunSpec } from '../../../app/model/protocol/run-types.ts'
-import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
 import type { SweepSchedule } from '../../../app/simulation/judging/sweep/fault-schedule.ts'
-import { isOverlapFault } from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import type { StartableRun } from '../../../app/simulation/session/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../../app/simulation/session/run-inputs.ts'
 import type { RunSession } from '../../../app/simulation/session/run-session.ts'
@@ -45,19 +43,6 @@ export async function runWithFingerprint(
   if (isRunProblem(ready)) return ready
   await runner.advance(ready.session)
   return runner.stopping ? stoppedProblem : ready
-}
-
-/** Prepares `base` for schedules that have the same `overlap` faults as `faults`. */
-export async function prepareSchedule(
-  runner: SimulationRunner,
-  base: RunSpec,
-  faults: readonly Fault[],
-): Promise<PreparedRun | RunProblem> {
-  const { faults: shared = [] } = base
-  const all = [...shared, ...faults.filter(isOverlapFault)]
-  const prepared = await runner.prepare({ ...base, faults: all })
-  if (isRunProblem(prepared)) return prepared
-  return { ...prepared, inputs: { ...prepared.inputs, faults: shared } }
 }
 
 export interface SweepScheduleRunOptions {

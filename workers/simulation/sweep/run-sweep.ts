@@ -200,7 +200,7 @@ class SweepExecutor {
     return null
   }
 
-  #observe(schedule: SweepSchedule, { session, outcome }: EvaluatedScheduleRun): void {
+  #observe(schedule: SweepSchedule, { outcome }: EvaluatedScheduleRun): void {
     const { base, mode } = this.#spec
     const { remarks, uncaught, idleFaults } = outcome
     // The other modes report the faults that they injected in their coverage.
@@ -209,7 +209,7 @@ class SweepExecutor {
     const { index, seed, faults } = schedule
     const { scenario, knobs, withoutScenarioFaults = false } = base
     const settings = { scenario, seed, knobs, faults, withoutScenarioFaults }
-    this.observations.addCandidate(createRaceCandidate(index, settings, outcome, session.faults))
+    this.observations.addCandidate(createRaceCandidate(index, settings, outcome))
   }
 
   #recordOutcome(schedule: SweepSchedule, outcome: FinishedRunOutcome): RunProblem | null {

@@ -14,15 +14,13 @@ import {
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { prepareSchedule, runSweepSchedule, runWithFingerprint } from './run-schedule.ts'
+import { runSweepSchedule, runWithFingerprint } from './run-schedule.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void
 
 /** The maximum number of runs per violation. */
 const maxTries = 300
-/** Runs on a server are much slower. */
-const maxTriesOnServer = 12
 
 /** Shrinks each violation in `spec.reduce`. If it is stopped, it returns the results so far. */
 export async function shrinkViolations(
@@ -34,7 +32,7 @@ export async function shrinkViolations(
   const shrunk: ShrunkViolation[] = []
   const violations = spec.reduce ?? []
   for (const [index, violation] of violations.entries()) {
-    const prepared = await prepareSchedule(runner, spec.base, violation.faults)
+    const prepared = await runner.prepare(spec.base)
     if (isRunProblem(prepared)) return { shrunk, problem: prepared }
     const progress = (tries: number) => {
       const counts = { done: index * maxTries + tries, total: violations.length * maxTries }
@@ -69,7 +67,7 @@ async function shrinkViolation(
 ): Promise<ShrunkViolation | null> {
   const memory = new TraceBufferPool(run, post)
   let attempts = 0
-  // These faults stay, because the databases have been prepared for them.
+  // These faults stay, because they only select the commits of the race.
   const overlaps = violation.faults.filter(isOverlapFault)
   const findViolation = async (smaller: ShrinkCandidate): Promise<SweepViolation | null> => {
     const candidate = { seed: smaller.seed, faults: [...smaller.faults, ...overlaps] }
@@ -97,7 +95,7 @@ async function shrinkViolation(
   const { smallest, tries } = await shrinkSchedule(
     { seed, faults: faults.filter((fault) => !isOverlapFault(fault)) },
     fails,
-    overlaps.length === 0 ? maxTries : maxTriesOnServer,
+    maxTries,
   )
   const last = await findViolation(smallest)
   if (last === null) return null

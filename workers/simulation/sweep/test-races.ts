@@ -1,6 +1,6 @@
 /**
- * Repeats runs on a PostgreSQL server with overlapping transactions. Sweeps, verification, and
- * grading all use this to find the races that the embedded database hides.
+ * Repeats runs with commits that are held open. Sweeps, verification, and grading all use this to
+ * find the races that the original timing hides.
  */
 
 import { isInvariant } from '../../../app/content/verify/faults/outcome-failures.ts'
@@ -21,15 +21,8 @@ import { createAbortedRaceTests } from '../../../app/simulation/judging/sweep/ra
 import type { RunSession } from '../../../app/simulation/session/run-session.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
-import { getRunAbortProblem, prepareSchedule, runSweepSchedule } from './run-schedule.ts'
+import { getRunAbortProblem, runSweepSchedule } from './run-schedule.ts'
 import type { TraceBufferPool } from './trace-buffer-pool.ts'
-
-const noServer: RaceTestSummary['untested'] = {
-  reason: 'no-server',
-  message:
-    'Races between transactions were not tested, because no PostgreSQL server was found. ' +
-    'A pass is therefore provisional. To install a server, run “orrery postgres install”.',
-}
 
 /** The outcome of a run, with only the results of its invariants. */
 type InvariantOutcome = Pick<FinishedRunOutcome, 'checks'>
@@ -53,10 +46,6 @@ export class RaceTester {
     onRun: () => void,
     hasPassedElsewhere: (settings: RaceRunSettings) => boolean = () => false,
   ): AsyncGenerator<FailedRaceRun> {
-    if (!this.#runner.pool.isServerInstalled()) {
-      this.summary = { runs: 0, untested: noServer }
-      return
-    }
     const aborted = new Set<number>()
     for (const { index, settings } of candidates) {
       if (aborted.has(index)) continue
@@ -74,15 +63,15 @@ export class RaceTester {
   }
 
   /**
-   * A check that also fails on the embedded database does not show a race. For example, a delayed
+   * A check that also fails if transactions run one at a time does not show a race. For example, a delayed
    * commit exceeds a latency limit whether or not transactions overlap.
    */
   async #findFailures(settings: RaceRunSettings): Promise<RaceFailure[] | RunProblem> {
-    const overlapping = await this.#run(settings, 'server')
+    const overlapping = await this.#run(settings, 'overlapping')
     if (isRunProblem(overlapping)) return overlapping
     const failed = overlapping.checks.filter(isCheckViolated)
     if (failed.length === 0) return []
-    const serial = await this.#run(settings, 'embedded')
+    const serial = await this.#run(settings, 'serial')
     const excused = isRunProblem(serial) ? [] : serial.checks.filter(isCheckViolated)
     return failed
       .filter(({ name }) => !excused.some((other) => other.name === name))
@@ -94,16 +83,15 @@ export class RaceTester {
 
   async #run(
     { faults, ...settings }: RaceRunSettings,
-    database: 'server' | 'embedded',
+    transactions: 'overlapping' | 'serial',
   ): Promise<InvariantOutcome | RunProblem> {
     const runner = this.#runner
     const spec = { ...this.#base, ...settings }
-    // An `overlap` fault that the preparation does not know about only delays commits.
-    const prepared = await prepareSchedule(runner, spec, database === 'server' ? faults : [])
+    const prepared = await runner.prepare(spec)
     if (isRunProblem(prepared)) return prepared
     const { seed, exercise } = spec
     const watch = ({ sim }: RunSession): void => {
-      sim.databases!.holdsOnlyResponses = database === 'embedded'
+      if (transactions === 'serial') sim.databases!.removeRaces!()
     }
     const options = exercise === undefined ? { watch } : { watch, exercise }
     const run = await runSweepSchedule(runner, prepared, { seed, faults }, this.#memory, options)

@@ -289,7 +289,7 @@ class FaultVerifier {
     if (!isBaseline || getProcessShare(this.#spec).index === 0) {
       const settings = { scenario, knobs, ...schedule, withoutScenarioFaults: false }
       this.#observations.addWarnings({ index, ...schedule }, outcome.remarks)
-      this.#observations.addCandidate(createRaceCandidate(index, settings, outcome, session.faults))
+      this.#observations.addCandidate(createRaceCandidate(index, settings, outcome))
     }
     session.release()
 

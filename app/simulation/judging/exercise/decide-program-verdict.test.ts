@@ -78,7 +78,6 @@ function decide({ program, facts, referenceViolates = [], ...run }: Changes): st
         abandonedRequests: 0,
         hasStalledCaller: false,
         crashPointCounts: {},
-        hasWaitedForEmbeddedDatabase: false,
         ...program,
       },
       ...run,
@@ -99,7 +98,6 @@ describe('what else can have caused a failure', () => {
     'endless work without a lag': { timing: { maxLagMs: 5, isSettled: false } },
     'a late response': { program: { abandonedRequests: 1 } },
     'a service that backs off': { program: { abandonedRequests: 4, hasStalledCaller: true } },
-    'the embedded database': { program: { hasWaitedForEmbeddedDatabase: true } },
     'a refused feature': { program: { refusedFeature: 'COPY is not available' } },
     'a fault that never occurred': { idleFaults: [crash] },
   }

@@ -199,20 +199,13 @@ function listFailures(facts: TrialFacts): { failure: ExerciseFailure; class: Fai
 /** Returns what else can have caused a failure of this class. */
 function findDoubt(run: ProgramRunFacts, failureClass: FailureClass): WithheldVerdict | undefined {
   if (failureClass === 'safety') return undefined
-  const { refusedFeature, hasWaitedForEmbeddedDatabase, abandonedRequests, hasStalledCaller } =
-    run.program!
+  const { refusedFeature, abandonedRequests, hasStalledCaller } = run.program!
   const { maxLagMs, isSettled } = run.timing!
   if (refusedFeature !== undefined)
     return withhold(
       'limit',
       `Orrery refused something that the program needs: ${refusedFeature.replace(/\.?$/, '.')}`,
       'Change the program so that it does without this feature.',
-    )
-  if (hasWaitedForEmbeddedDatabase)
-    return withhold(
-      'database',
-      'The program waited for the embedded database, which runs one transaction at a time.',
-      'Install a PostgreSQL server with `orrery postgres install`, or end each transaction promptly.',
     )
   const hadEnoughTime = failureClass === 'liveness' && isSettled
   if (maxLagMs > programLimits.lagMs && !hadEnoughTime)

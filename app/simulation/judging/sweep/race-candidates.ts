@@ -1,4 +1,4 @@
-/** Selects the few runs that the race tests repeat on a server, and plans their faults. */
+/** Selects the few runs that the race tests repeat, and plans their faults. */
 import {
   harmlessHoldMs,
   maxCommitDelayMs,
@@ -15,7 +15,7 @@ import { interleave } from './sampling.ts'
 
 /** The number of runs that a sweep or a grading job repeats. */
 export const defaultRaceCandidates = 3
-/** A statement takes much longer on a server, so the selected runs share this budget. */
+/** The selected runs share this budget, which limits the time of a verdict. */
 const statementsPerCandidate = 1_500
 /** Statements that arrive within this time of each other overlap even without a hold. */
 const commitWindowMs = 1
@@ -24,26 +24,22 @@ const maxHandlerConflicts = 2
 
 export const isOverlapFault = ({ kind }: Fault): boolean => kind === 'overlap'
 
-/** Returns null if no transactions could have overlapped. `faults` are all faults of the run. */
+/** Returns null if no transactions could race. */
 export function createRaceCandidate(
   index: number,
   settings: RaceRunSettings,
   { overlaps = [], virtualMs, error }: FinishedRunOutcome,
-  faults: readonly Fault[],
 ): RaceCandidate | null {
   if (overlaps.length === 0 || (error !== null && error.code !== 'uncaught')) return null
-  // A server's disk cannot be lost.
-  const losesDisk = faults.some((fault) => fault.kind === 'crash' && fault.losesDisk)
   const scored = overlaps.filter(({ score }) => score > 0)
-  if (losesDisk && scored.length === 0) return null
   return {
     index,
     settings,
     databases: scored.map(({ database }) => database),
-    score: losesDisk ? 0 : overlaps.reduce((sum, { score }) => sum + score, 0),
+    score: overlaps.reduce((sum, { score }) => sum + score, 0),
     statements: scored.reduce((sum, { statements }) => sum + statements, 0),
     endMs: virtualMs,
-    conflicting: losesDisk ? [] : overlaps.filter(({ conflicts }) => conflicts.length > 0),
+    conflicting: overlaps.filter(({ conflicts }) => conflicts.length > 0),
   }
 }
 
@@ -166,9 +162,9 @@ function holdConflicts({
 }
 
 /**
- * Plans at most `2 * count` runs on a server, whose settings include their `overlap` faults. Up to
+ * Plans at most `2 * count` runs, whose settings include their `overlap` faults. Up to
  * half of them hold conflicting commits. The others find the races that need no such conflict, such
- * as deadlocks, with the original timing or with commits that are delayed at intervals.
+ * as deadlocks, with commits that are delayed at intervals.
  * Further runs follow if different handlers compete for a row.
  */
 export function selectRaceCandidates(
@@ -176,25 +172,15 @@ export function selectRaceCandidates(
   count = defaultRaceCandidates,
 ): RaceCandidate[] {
   const held = takeWithinBudget(rankByConflicts(candidates).map(holdConflicts), count)
-  const ranked = rankByOverlap(candidates).filter(
-    ({ score }, i) => score > 0 || i + held.length === 0,
-  )
-  const overlapping = takeWithinBudget(ranked, count)
-  const original = overlapping.map((candidate) => addOverlapFaults(candidate, {}))
-  const delayed = overlapping.map((candidate) => {
+  const delayed = takeWithinBudget(rankByOverlap(candidates), count).map((candidate) => {
     const commitDelayMs = Math.min(maxCommitDelayMs, Math.ceil(candidate.endMs / 10))
     return addOverlapFaults(candidate, { commitDelayMs })
   })
-  const others = interleave([original, delayed]).slice(
-    0,
-    Math.max(2, 2 * overlapping.length - held.length),
-  )
   const planned = new Set(held.map(({ settings }) => JSON.stringify(settings)))
   const competing = takeWithinBudget(rankByHandlers(candidates).map(holdConflicts), count).filter(
     ({ settings }) => !planned.has(JSON.stringify(settings)),
   )
-  // A failure with the original timing is the easiest to understand.
-  return [...others.slice(0, 1), ...held, ...others.slice(1), ...competing]
+  return [...held, ...delayed, ...competing]
 }
 
 export const createAbortedRaceTests = (reason: string): RaceTestSummary['untested'] => ({

@@ -1,8 +1,9 @@
 import type { CommitHold, OverlapOptions } from '../../../model/sdk/orrery.d.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
-import { classifyStatement } from '../embedded/classify-statement.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
+import { classifyStatement } from '../sql/classify-statement.ts'
 import { type ExecutedStatement, type FoundConflicts, findConflicts } from './find-conflicts.ts'
+import { TransactionOverlapDetector } from './overlap-detector.ts'
 import { getRowsId, listWrittenRowsIds, TableAccessAnalyzer } from './table-access.ts'
 
 /** Conflicts are sought only among the first statements of a run, which bounds the cost. */
@@ -14,7 +15,8 @@ export class CommitScheduler {
   statements = 0
   /** The time for which every commit is held. */
   windowUs = 0
-  readonly analyzer = new TableAccessAnalyzer()
+  readonly #analyzer = new TableAccessAnalyzer()
+  readonly overlaps = new TransactionOverlapDetector()
   readonly #recorded: ExecutedStatement[] = []
   #executedRow = 0
   /** The holds that are still to come, with the number of matching commits until each. */
@@ -22,7 +24,7 @@ export class CommitScheduler {
   readonly #uncommitted = new WeakMap<DbTransaction, string[]>()
 
   constructor(migrations: Iterable<string>) {
-    for (const sql of migrations) this.analyzer.define(sql)
+    for (const sql of migrations) this.#analyzer.define(sql)
   }
 
   addFault({ commitWindowMs = 0, holds = [] }: OverlapOptions): void {
@@ -42,14 +44,16 @@ export class CommitScheduler {
     sentRow: number,
     executedRow: number,
     handler: string | null,
+    isOverlapping: boolean,
   ): void {
     const { control, sql, params, transaction, hasCommitted = false, request = 0, result } = job
-    const isConcurrent = sentRow < this.#executedRow || (transaction?.queuedUs ?? 0) > 0
+    const isConcurrent = sentRow < this.#executedRow || isOverlapping
+    this.overlaps.record(job, isOverlapping, atUs)
     this.#executedRow = executedRow
     this.statements++
     if (result === null) return
     if (control === 'migrate' || /^\s*create\b/i.test(sql)) {
-      this.analyzer.define(sql)
+      this.#analyzer.define(sql)
       return
     }
     if (control !== 'none' && control !== 'commit') return
@@ -72,14 +76,14 @@ export class CommitScheduler {
   }
 
   listConflicts(endUs: number): FoundConflicts {
-    return findConflicts(this.#recorded, this.analyzer, endUs)
+    return findConflicts(this.#recorded, this.#analyzer, endUs)
   }
 
   /** Whether the commit of a statement outside a transaction may be held. */
   mayHold({ sql, params }: DatabaseJob): boolean {
     if (this.windowUs === 0 && this.#holds.length === 0) return false
     if (/^(?:create|alter|drop)$/.test(classifyStatement(sql).command)) return false
-    const ids = listWrittenRowsIds(this.analyzer.analyze(sql).writes, params)
+    const ids = listWrittenRowsIds(this.#analyzer.analyze(sql).writes, params)
     return this.windowUs > 0 ? ids.length > 0 : this.#holds.some(({ id }) => ids.includes(id))
   }
 
@@ -97,7 +101,7 @@ export class CommitScheduler {
 
   /** Returns the IDs of the rows that a job and the rest of its transaction have written. */
   #listWrites({ sql, params, transaction, result }: DatabaseJob): string[] {
-    const tables = this.analyzer.listWrittenTables(sql, result?.rowCount ?? 0)
+    const tables = this.#analyzer.listWrittenTables(sql, result?.rowCount ?? 0)
     const earlier = (transaction && this.#uncommitted.get(transaction)) ?? []
     return [...earlier, ...listWrittenRowsIds(tables, params)]
   }

@@ -1,29 +1,35 @@
+import { toDatabaseClockUs } from '../../../model/protocol/run-epoch.ts'
 import { databaseTargetPrefix } from '../../../model/trace/fault-target-names.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../../engine/simulation-context.ts'
+import { DatabaseActor } from '../backends/database-actor.ts'
 import type { DatabaseHealth } from '../database-fault-state.ts'
+import type { PreparedDatabase } from '../prepared-database.ts'
 import type { DatabaseActorHost, DatabaseCostsUs, DatabaseJob } from '../session-types.ts'
-import { FifoQueue } from '../statement-queue.ts'
-import type { ReplicaStore } from './replica-store.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { ReplicaStore } from './replica-store.ts'
 import type { ReplicationLog } from './replication-log.ts'
-import { getStandbyValues, substituteFunctions } from './standby-sql.ts'
+import { findStandbyError, getStandbyValues, substituteFunctions } from './standby-sql.ts'
 
 export interface ReadReplicaOptions {
-  readonly name: string
+  readonly prepared: PreparedDatabase
+  readonly primary: PreparedDatabase
   readonly health: DatabaseHealth
   readonly primaryHealth: DatabaseHealth
   readonly log: ReplicationLog
-  readonly store: ReplicaStore
   readonly costs: DatabaseCostsUs
+  readonly owners: ReadonlyMap<string, string>
   /** The time from a commit until the replica has received it. */
   readonly delayUs: number
   /** Returns the earliest time from now on at which no partition separates it from the primary. */
   readonly getReachableUs: () => number
 }
 
-/** A place in the queue at which the replica applies transactions. */
-interface ReplayTurn {
-  readonly isReplay: true
+const recoveryConflictError: DatabaseErrorFields = {
+  severity: 'FATAL',
+  code: '40001',
+  message: 'terminating connection due to conflict with recovery',
+  detail: 'User was holding a relation lock for too long.',
 }
 
 /**
@@ -33,58 +39,71 @@ interface ReplayTurn {
 export class ReadReplica<J extends DatabaseJob> {
   readonly name: string
   readonly health: DatabaseHealth
+  /** Executes the reads. */
+  readonly actor: DatabaseActor<J>
   readonly #sim: SimulationContext
-  readonly #host: DatabaseActorHost<J>
   readonly #options: ReadReplicaOptions
-  readonly #queue = new FifoQueue<J | ReplayTurn>()
-  #running: J | ReplayTurn | null = null
-  /** Whether a replay turn is queued or running. */
+  readonly #store: ReplicaStore
+  /** Whether a turn of the replay is queued or running. */
   #isReplaying = false
+  #crashCount = 0
   #receivedPosition = 0
   #appliedPosition = 0
 
   constructor(sim: SimulationContext, host: DatabaseActorHost<J>, options: ReadReplicaOptions) {
-    this.name = options.name
-    this.health = options.health
+    const { prepared, primary, health, costs, owners } = options
+    this.name = prepared.name
+    this.health = health
     this.#sim = sim
-    this.#host = host
     this.#options = options
+    this.actor = new DatabaseActor(prepared, this.#wrapHost(host), {
+      ...{ costs, owners, seed: sim.seed, history: false },
+      loginSettings: [['default_transaction_read_only', 'on']],
+      evictionError: recoveryConflictError,
+    })
+    this.#store = new ReplicaStore(this.actor.owner, primary)
   }
 
-  get fatal(): string | null {
-    return this.#options.store.fatal
+  /** No commit of a replica is held, and it reports no changed rows. */
+  #wrapHost(host: DatabaseActorHost<J>): DatabaseActorHost<J> {
+    return {
+      ...(host.timers && { timers: host.timers }),
+      nowUs: () => host.nowUs(),
+      executing: (job) => {
+        host.executing?.(job)
+        this.#prepareRead(job)
+      },
+      executed: (job) => {
+        this.#addPosition(job)
+        host.executed(job)
+      },
+      changed: () => {},
+      blocked: (job, wait) => host.blocked?.(job, wait),
+      finishAfter: (costUs, job) => host.finishAfter(costUs, job),
+      respond: (job) => host.respond(job),
+    }
   }
 
   arrive(job: J): void {
-    if (job.control === 'gone') {
-      const isKept = (next: J | ReplayTurn) => 'isReplay' in next || next.session !== job.session
-      this.#queue.replace(this.#queue.list().filter(isKept))
-      this.#options.store.closeSession(job.session)
-    } else this.#queue.push(job)
-    this.#runNext()
-  }
-
-  /** Completes a read whose cost has elapsed, unless the replica has crashed since it began. */
-  finished(job: J): void {
-    if (job !== this.#running) return
-    this.#running = null
-    this.#host.respond(job)
-    this.#runNext()
+    const rejection = findStandbyError(job)
+    if (rejection) Object.assign(job, { driverOptions: { ...job.driverOptions, rejection } })
+    this.actor.arrive(job)
   }
 
   /** The replica has crashed. It keeps the transactions that it has received. */
-  dropWaiting(): void {
-    this.#queue.replace([])
-    this.#running = null
+  crash(): void {
+    this.actor.crash()
     this.#isReplaying = false
+    this.#crashCount++
   }
 
   /** Starts again from the initial contents of the primary. Returns false if that is impossible. */
   rebuild(): boolean {
-    const { log, store } = this.#options
-    this.#receivedPosition = log.startPosition
-    this.#appliedPosition = log.startPosition
-    return store.rewind(this.#sim.now)
+    const { startPosition } = this.#options.log
+    this.#receivedPosition = startPosition
+    this.#appliedPosition = startPosition
+    this.#store.reset()
+    return this.actor.wipe() !== null
   }
 
   /** Requests the transactions that the primary has committed until `committedUs`. */
@@ -106,26 +125,16 @@ export class ReadReplica<J extends DatabaseJob> {
   }
 
   #queueReplay(): void {
-    if (!this.#isReplaying && this.#appliedPosition < this.#receivedPosition) {
-      this.#isReplaying = true
-      this.#queue.push({ isReplay: true })
-    }
-    this.#runNext()
+    if (this.#isReplaying || this.#appliedPosition >= this.#receivedPosition) return
+    this.#isReplaying = true
+    this.actor.enqueueWork((done) => this.#replay(done))
   }
 
-  #runNext(): void {
-    if (this.#running !== null) return
-    const next = this.#queue.shift()
-    if (next === undefined) return
-    this.#running = next
-    if ('isReplay' in next) this.#replay(next)
-    else this.#read(next)
-  }
-
-  #read(job: J): void {
-    const { store, log } = this.#options
-    const { now } = this.#sim
+  #prepareRead(job: J): void {
+    const { log } = this.#options
     const position = this.#appliedPosition
+    this.#store.writeQueuedInserts()
+    this.#reportApplyProblem()
     substituteFunctions(job, () =>
       getStandbyValues(
         log.getOffset(this.#receivedPosition),
@@ -133,39 +142,42 @@ export class ReadReplica<J extends DatabaseJob> {
         log.read(position - 1)?.committedUs,
       ),
     )
-    store.read(job, now)
-    this.#reportApplyProblem()
-    const lagMs = Math.max(0, now - (log.read(position)?.committedUs ?? now)) / 1000
-    if (job.result !== null) Object.assign(job.result, { position, lagMs })
-    this.#host.executed(job)
-    this.#host.finishAfter(job.costUs, job)
+  }
+
+  #addPosition({ result }: J): void {
+    const { now } = this.#sim
+    const position = this.#appliedPosition
+    const lagMs = Math.max(0, now - (this.#options.log.read(position)?.committedUs ?? now)) / 1000
+    if (result !== null) Object.assign(result, { position, lagMs })
   }
 
   /** Applies transactions for about as long as a statement takes, and then lets reads continue. */
-  #replay(turn: ReplayTurn): void {
-    const { store, log, costs } = this.#options
+  #replay(done: () => void): void {
+    const { log, costs, prepared } = this.#options
     const { statementUs, controlUs = statementUs, rowUs, writtenRowUs = 0 } = costs
     const sim = this.#sim
     const metric = databaseTargetPrefix + this.name
+    const crashCount = this.#crashCount
     let costUs = 0
+    prepared.port.clock(toDatabaseClockUs(sim.now))
     while (this.#appliedPosition < this.#receivedPosition && costUs <= statementUs) {
       const transaction = log.read(this.#appliedPosition++)!
-      costUs += controlUs + store.apply(transaction) * (rowUs + writtenRowUs)
+      costUs += controlUs + this.#store.apply(transaction) * (rowUs + writtenRowUs)
       sim.metrics.observe(`${metric}.lagMs`, (sim.now - transaction.committedUs) / 1000)
     }
     this.#reportApplyProblem()
     const durationUs = Math.round(costUs * this.health.slowdownFactor)
     sim.metrics.count(`${metric}.busyMs`, durationUs / 1000)
     this.#schedule(sim.now + durationUs, () => {
-      if (this.#running !== turn) return
-      this.#running = null
+      if (this.#crashCount !== crashCount) return
       this.#isReplaying = false
       this.#queueReplay()
+      done()
     })
   }
 
   #reportApplyProblem(): void {
-    const { applyProblem } = this.#options.store
+    const { applyProblem } = this.#store
     if (applyProblem === null) return
     const message = `The read replica ${this.name} could not apply ${applyProblem}. Create and alter tables in a db.migrate call at the start of the service.`
     this.#sim.end({ code: 'database', message })

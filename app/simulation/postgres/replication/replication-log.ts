@@ -1,6 +1,6 @@
-import { classifyStatement } from '../embedded/classify-statement.ts'
 import { TableAccessAnalyzer } from '../races/table-access.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
+import { classifyStatement } from '../sql/classify-statement.ts'
 import { splitSqlScript } from '../sql/tokenizer.ts'
 import type { EncodedSqlParams } from '../wire/encode-params.ts'
 import { replicationWarnings } from './replication-warnings.ts'

@@ -4,11 +4,6 @@ import { splitSqlScript } from '../sql/tokenizer.ts'
 import { replicationFunctionPattern } from './standby-sql.ts'
 
 export const replicationWarnings = {
-  cursor:
-    'The read replica applied changes while this transaction had a cursor. The simulation opens the cursor again and keeps its snapshot for the whole transaction, which a hot standby does not do. Give the cursor an ORDER BY, and use REPEATABLE READ.',
-  conflict:
-    'The read replica canceled this transaction because it applied a schema change. A hot standby does that only if the transaction holds a conflicting lock for longer than max_standby_streaming_delay. Retry the transaction after the error 40001.',
-  idle: 'This transaction was idle on a read replica for longer than its timeout. A hot standby would have closed the connection, but the simulation does not. End the transaction sooner.',
   refresh:
     'This transaction writes a table both before and after it refreshes a materialized view. On a read replica, the view includes the later writes, but on a hot standby it does not. Refresh the view last.',
   savepoint:
@@ -60,29 +55,10 @@ const replicaRules: readonly Rule[] = [
     /\b(?:xmin|txid_\w+|pg_current_(?:xact_id|snapshot))\b/i,
     'A read replica has its own transaction IDs, but a hot standby has those of its primary. Use a version column instead.',
   ],
-  [
-    /\bpg_(?:try_)?advisory_/i,
-    'Advisory locks do not make sessions wait on a read replica. On a hot standby they do, but they do not exclude the sessions of other servers. Take the lock on the primary.',
-  ],
-  [
-    /(?:default_transaction_isolation|session\s+characteristics).*serializable/is,
-    'A read replica accepts SERIALIZABLE as a default, but on a hot standby every query then fails. Use REPEATABLE READ.',
-  ],
 ]
 
-const sessionlessRules: readonly Rule[] = [
-  ...replicaRules,
-  [
-    /^set\b|^select\s+set_config\b/i,
-    'db.queryReplica discards a setting after the statement. To keep it for a session, connect a pg client to the replica.',
-  ],
-]
-
-export function findReplicationWarnings(
-  { sql, session }: DatabaseJob,
-  isReplica: boolean,
-): string[] {
-  const rules = isReplica ? (session.isDriver ? replicaRules : sessionlessRules) : primaryRules
+export function findReplicationWarnings({ sql }: DatabaseJob, isReplica: boolean): string[] {
+  const rules = isReplica ? replicaRules : primaryRules
   return splitSqlScript(sql).flatMap((statement) =>
     rules.filter(([pattern]) => pattern.test(statement.sql)).map(([, message]) => message),
   )

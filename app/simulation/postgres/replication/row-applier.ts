@@ -1,5 +1,5 @@
-import type { EmbeddedConnection } from '../embedded/connection.ts'
 import { quoteSqlIdentifier } from '../sql/roles.ts'
+import type { OwnerConnection } from '../tables/owner-connection.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import { listRows, type TableDelta, type TableName } from './row-delta.ts'
 
@@ -21,10 +21,10 @@ where attrelid = to_regclass(${quoteLiteral(table)}) and attnum > 0 and not atti
 
 /** Writes the rows that a primary has committed to a replica. */
 export class RowApplier {
-  readonly #connection: EmbeddedConnection
+  readonly #connection: OwnerConnection
   readonly #columns = new Map<string, TableColumns>()
 
-  constructor(connection: EmbeddedConnection) {
+  constructor(connection: OwnerConnection) {
     this.#connection = connection
   }
 
@@ -90,7 +90,7 @@ export class RowApplier {
   #getColumns(table: string): TableColumns {
     let columns = this.#columns.get(table)
     if (columns === undefined) {
-      columns = this.#connection.queryAsOwner(buildColumnsSql(table))[0] as TableColumns
+      columns = this.#connection.query(buildColumnsSql(table))[0] as TableColumns
       this.#columns.set(table, columns)
     }
     return columns
@@ -98,7 +98,7 @@ export class RowApplier {
 
   #run(sql: string): DatabaseErrorFields | null {
     try {
-      this.#connection.queryAsOwner(sql)
+      this.#connection.query(sql)
       return null
     } catch (thrown) {
       const { error } = this.#connection.response

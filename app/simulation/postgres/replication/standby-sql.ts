@@ -1,7 +1,7 @@
 /** Makes SQL that depends on streaming replication behave as it does with a hot standby. */
 import { runEpochMs } from '../../../model/protocol/run-epoch.ts'
-import { classifyStatement } from '../embedded/classify-statement.ts'
 import type { DatabaseJob } from '../session-types.ts'
+import { classifyStatement } from '../sql/classify-statement.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 
@@ -53,6 +53,13 @@ export function substituteFunctions(job: DatabaseJob, getValues: () => FunctionV
   if (sql !== job.sql) Object.assign(job, { sql, driverOptions })
 }
 
+const transactionModePattern =
+  /^\s*set\s+(?:local\s+|session\s+)?(?:characteristics|(?:default_)?transaction)/i
+const readWriteError = createPgError(
+  '0A000',
+  'cannot set transaction read-write mode during recovery',
+)
+
 /** Returns the error for what a read-only transaction permits but a hot standby does not. */
 export function findStandbyError({ control, sql }: DatabaseJob): DatabaseErrorFields | undefined {
   const { command } = classifyStatement(sql)
@@ -62,16 +69,13 @@ export function findStandbyError({ control, sql }: DatabaseJob): DatabaseErrorFi
     return createPgError('25006', 'cannot execute NOTIFY during recovery')
   if (command === 'lock' && !/\b(?:access\s+share|in\s+row\s+\w+)\s+mode/i.test(sql))
     return createPgError('25006', 'cannot execute LOCK TABLE during recovery')
-  if (
-    control === 'begin' ||
-    (command === 'set' && /^\s*set\s+(?:local\s+)?transaction/i.test(sql))
-  ) {
+  if (/\bset_config\s*\(\s*'\w*transaction_read_only/i.test(sql)) return readWriteError
+  if (control === 'begin' || (command === 'set' && transactionModePattern.test(sql))) {
     if (/serializable/i.test(sql)) {
       const hint = 'You can use REPEATABLE READ instead.'
       return createPgError('0A000', 'cannot use serializable mode in a hot standby', hint)
     }
-    if (/read\s+write|read_only\W+(?:to\W+)?(?:off|false|no|0)/i.test(sql))
-      return createPgError('0A000', 'cannot set transaction read-write mode during recovery')
+    if (/read\s+write|read_only\W+(?:to\W+)?(?:off|false|no|0)/i.test(sql)) return readWriteError
   }
   if (!replicationFunctionPattern.test(sql)) return undefined
   const [tokens = []] = tokenizeSqlStatements(sql)

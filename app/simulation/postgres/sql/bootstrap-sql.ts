@@ -1,14 +1,10 @@
 /**
- * The SQL installed in every database image: a `pg_sleep` that uses virtual time, and triggers that
- * report each changed row. Both report through INFO messages, which do not modify the database.
+ * The SQL installed in every database image: triggers that report each changed row. They report
+ * through INFO messages, which do not modify the database.
  */
-
-import { sessionFunctionsSql } from './save-restore-session.ts'
 
 /** The SQLSTATE of each kind of INFO message. */
 export const internalPgNoticeCodes = {
-  /** The message is the number of seconds slept. */
-  sleep: 'SLEEP',
   inserted: 'HISTI',
   deleted: 'HISTD',
   /** The old rows of an update, which are followed by the same number of new rows. */
@@ -21,30 +17,6 @@ export const internalPgNoticeCodes = {
 export const internalSchemaName = 'orrery'
 export const rowHistorySettingName = `${internalSchemaName}.history`
 
-/**
- * PostgreSQL calls built-in functions by OID, so the original is renamed and a new function takes
- * its name.
- */
-const sleepSql = `
-alter function pg_catalog.pg_sleep(double precision) rename to pg_sleep_in_real_time;
-revoke execute on function pg_catalog.pg_sleep_in_real_time(double precision) from public;
-create function pg_catalog.pg_sleep(double precision) returns void
-  language plpgsql volatile strict as $$
-begin
-  raise info using message = $1::text, errcode = '${internalPgNoticeCodes.sleep}';
-end $$;
-create or replace function pg_catalog.pg_sleep_for(interval) returns void
-  language plpgsql volatile strict as $$
-begin
-  perform pg_catalog.pg_sleep(extract(epoch from $1));
-end $$;
-create or replace function pg_catalog.pg_sleep_until(timestamptz) returns void
-  language plpgsql volatile strict as $$
-begin
-  perform pg_catalog.pg_sleep(
-    greatest(0, extract(epoch from $1) - extract(epoch from clock_timestamp())));
-end $$;`
-
 const buildNoticeLoop = (code: string, rows: string) => `
     for row_text in select orrery_row::text from ${rows} orrery_row loop
       raise info using message = row_text, errcode = '${code}',
@@ -53,13 +25,13 @@ const buildNoticeLoop = (code: string, rows: string) => `
 
 /**
  * Reports each row in its unambiguous text form, which the output functions of its column types
- * produce.
+ * produce. It has no privileges of its own, because a service can define a cast to text.
  */
-const buildRecordSql = (security: 'definer' | 'invoker') => `
+const recordSql = `
 create schema ${internalSchemaName};
 grant usage on schema ${internalSchemaName} to public;
 create function ${internalSchemaName}.record() returns trigger
-  language plpgsql security ${security} set search_path = pg_catalog as $$
+  language plpgsql set search_path = pg_catalog as $$
 declare
   row_text text;
 begin
@@ -127,7 +99,7 @@ const buildTriggersSql = (condition = '') => `  for place in
 /** Defines the function that runs after every schema change. It returns the new tables. */
 const installSql = `
 create or replace function ${internalSchemaName}.install() returns setof regclass
-  language plpgsql security definer set search_path = pg_catalog as $$
+  language plpgsql security definer set search_path = pg_catalog, pg_temp as $$
 declare
   place text;
 begin
@@ -141,19 +113,13 @@ begin
 ${buildTriggersSql()}end $$;`
 
 /** The SQL that the image builder runs once. */
-export const imageBootstrapSql = [
-  sleepSql,
-  buildRecordSql('definer'),
-  recordExistingSql,
-  installSql,
-  sessionFunctionsSql,
-].join('\n')
+export const imageBootstrapSql = [recordSql, recordExistingSql, installSql].join('\n')
 
 /**
  * Installs only the row history, in a form that needs no superuser and grants no privileges. Each
  * role adds the triggers to its own tables.
  */
-export const unprivilegedRowHistorySql = `${buildRecordSql('invoker')}${recordExistingSql}
+export const unprivilegedRowHistorySql = `${recordSql}${recordExistingSql}
 create function ${internalSchemaName}.install() returns setof regclass language plpgsql as $$
 declare
   place text;
@@ -167,9 +133,11 @@ ${buildTriggersSql(" and pg_has_role(t.relowner, 'usage')")}end $$;`
 export const installRowHistoryTriggersSql = `
 select ${internalSchemaName}.record_existing(place) from ${internalSchemaName}.install() place`
 
-/** Returns the SQL that enables or disables row change reporting. */
-export const buildRowHistorySettingSql = (on: boolean): string =>
-  `set ${rowHistorySettingName} = '${on ? 'on' : 'off'}'`
+/** Returns the setting that enables or disables row change reporting. */
+export const buildRowHistoryLoginSetting = (on: boolean): readonly [string, string] => [
+  rowHistorySettingName,
+  on ? 'on' : 'off',
+]
 
 /** Converts the rows of a query plan back to text cells. */
 export const formatPlanCells = (rows: readonly unknown[]): string[][] =>

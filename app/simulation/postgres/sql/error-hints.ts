@@ -1,6 +1,6 @@
 import { findInvisibleCharacter } from '../../../analysis/formats/clean-pasted-code.ts'
-import { getPgExtensionHint } from '../embedded/supported-extensions.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { getPgExtensionHint } from './supported-extensions.ts'
 
 const missingRelationPattern = /^relation "(?:([^".]+)\.)?([^"]+)" does not exist/
 const permissionDeniedPattern = /^permission denied for (schema|table|relation|sequence) (\S+)/

@@ -22,11 +22,29 @@ const collationError = createPgError(
 const nonEnglishCollationPattern =
   /\bcreate\s+collation\b[^;]*\b(?:locale|lc_collate)\s*=\s*'(?!(?:und|root|en|c|posix)\b)/i
 
-/** All sessions share one temporary schema, which DISCARD would empty. */
-export const discardTempTablesError = createPgError(
-  '0A000',
-  'DISCARD would also drop the temporary tables of other instances: drop each table by name instead',
-)
+/** Errors for misuse of transactions that PostgreSQL itself would handle differently. */
+export const transactionMisuseErrors = {
+  over: createPgError(
+    '25P01',
+    'the transaction has already ended: await every statement inside the db.transaction callback',
+  ),
+  rolledBack: createPgError(
+    '25P02',
+    'the transaction was rolled back instead of committed because one of its statements failed',
+  ),
+  endedInside: createPgError(
+    '2D000',
+    'the transaction was ended by a SQL statement inside the db.transaction callback',
+  ),
+  begunAlone: createPgError(
+    '0A000',
+    'a SQL statement started a transaction: use db.transaction instead',
+  ),
+  leftOpen: createPgError(
+    '0A000',
+    'db.migrate left a transaction open: remove BEGIN and COMMIT from the migration',
+  ),
+} as const
 
 /** Whether statements of this kind are always rejected. */
 const isRejectedKind = (kind: SqlStatementKind): boolean =>

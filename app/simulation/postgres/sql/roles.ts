@@ -1,13 +1,12 @@
 /**
  * The PostgreSQL roles of services. Each service has a role without special privileges, and its own
- * schema if it shares a database. On a server, the service logs in with that role. The embedded
- * database has only one connection, so it switches roles with `SET ROLE`.
+ * schema if it shares a database. The service logs in with that role.
  */
 
 /** Quotes an SQL identifier. */
 export const quoteSqlIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
-/** The name of a service's role, which is also its login on a server. */
+/** The name of a service's role, which is also its login. */
 export const getServiceLogin = (service: string): string => `${service}_role`
 
 /** Returns the quoted name of a service's role. */
@@ -23,9 +22,10 @@ export function buildCreateRoleSql(service: string, isShared: boolean): string {
   const role = getQuotedServiceRole(service)
   const schema = quoteSqlIdentifier(getServiceSchema(service, isShared))
   const schemaSql = isShared
-    ? `create schema ${schema} authorization ${role}`
+    ? `create schema ${schema} authorization ${role};
+      alter role ${role} set search_path to ${getServiceSearchPath(service, isShared)}`
     : `alter schema ${schema} owner to ${role}; grant create on database postgres to ${role}`
-  return `create role ${role}; ${schemaSql}`
+  return `create role ${role} login; ${schemaSql}`
 }
 
 /** Lets services that share a database create extensions in it. */
@@ -37,13 +37,6 @@ export function getServiceSearchPath(service: string, isShared: boolean): string
   return isShared ? `${schema}, public` : schema
 }
 
-/**
- * Returns the SQL that switches to a service. The role and the search path change together to avoid
- * replanning.
- */
+/** Returns the SQL with which the owner's session acts as a service. */
 export const buildSetRoleSql = (service: string, isShared: boolean): string =>
   `set role ${getQuotedServiceRole(service)}; set search_path to ${getServiceSearchPath(service, isShared)}`
-
-/** Sets up a server session that has logged in with the service's own role. */
-export const buildSessionSetupSql = (service: string, isShared: boolean): string =>
-  `set search_path to ${getServiceSearchPath(service, isShared)}`

@@ -10,16 +10,7 @@ export interface ErrorOrigin {
   readonly routine?: string | undefined
 }
 
-/** The built-in functions that Orrery replaces, which have no frame in PostgreSQL. */
-const replacedFunctions = [
-  String.raw`pg_(sleep|(try_)?advisory_)\w*`,
-  ...['set_config', 'currval', 'lastval', 'now', 'age', 'timeofday', 'localtime(stamp)?'],
-  ...['(clock|statement|transaction|current)_timestamp', 'current_(date|time)'],
-  ...['gen_random_uuid', 'uuidv[47]'],
-].join('|')
-const internalFrame = new RegExp(
-  String.raw`^(PL/pgSQL|SQL) function "?(orrery\.\w+|${replacedFunctions})["(]`,
-)
+const internalFrame = /^PL\/pgSQL function "?orrery\.\w+["(]/
 
 export function createErrorOrigin(origin: ErrorOrigin): ErrorOrigin {
   const lines = origin.where?.split('\n') ?? []

@@ -46,14 +46,14 @@ export class PgMessageWriter {
 
   /** Executes the buffered messages and returns the length of the response. */
   send(): number {
-    const length = this.#offset
-    this.#offset = 0
-    return this.#port.exec(length)
+    return this.#port.exec(this.take())
   }
 
-  /** Discards the buffered messages. */
-  clear(): void {
+  /** Returns the length of the buffered messages, which the caller then executes. */
+  take(): number {
+    const length = this.#offset
     this.#offset = 0
+    return length
   }
 
   /** PostgreSQL infers the parameter types that `types` omits. */

@@ -1,6 +1,5 @@
 /** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
-import { internalPgNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { decodeBinaryValue } from './binary-values.ts'
 import {
   decodePgCell,
@@ -48,6 +47,8 @@ export interface QueryResult {
   rowCount: number
   /** Present only for a statement of a `pg` client. Services never receive it from `db`. */
   driver?: DriverResult
+  /** Present only in the response to a `connect` job. */
+  processId?: number
 }
 
 /** A result column, with the property names that `pg` uses. */
@@ -114,9 +115,7 @@ export const createEmptyPgDescription = (
 /** The transaction status bytes of ReadyForQuery. */
 export const PgTransactionStatus = { idle: 73, open: 84, failed: 69 } as const
 
-const maxSleepS = 1e9
 const noMessages: readonly AsynchronousMessage[] = []
-/** A server also sends its log, from which Orrery learns of lock waits. */
 const noticeSeverities = ['INFO', 'NOTICE', 'WARNING']
 
 /** Parses the responses of one connection. The fields hold the result of the last {@link read}. */
@@ -129,10 +128,7 @@ export class PgResponseParser {
   status: number = PgTransactionStatus.idle
   /** Whether a Parse message succeeded. */
   hasParsed = false
-  sleptUs = 0
   rowChanges: RowChangeNotice[] = []
-  /** The notices about changes to session state. */
-  session: { readonly code: string; readonly text: string }[] = []
   asynchronousMessages = noMessages
   /** Unlike the other fields, this list grows until its reader empties it. */
   readonly notifications: PgNotification[] = []
@@ -153,14 +149,12 @@ export class PgResponseParser {
 
   /**
    * Parses `answer[0..length)`. Rows are decoded with `description`, which is updated if the
-   * response contains a new one. For several statements, the rows of the last one are retained, or
-   * those of the first if `keepsFirst` is true.
+   * response contains a new one. For several statements, the rows of the last one are retained.
    */
   read(
     length: number,
     description: PgStatementDescription,
     times: TimestampConstructor = this.#dates,
-    keepsFirst = false,
   ): void {
     const port = this.#port
     const bytes = port.responseBuffer
@@ -171,12 +165,11 @@ export class PgResponseParser {
       const body = offset + 5
       switch (bytes[offset]) {
         case pgMessageTypes.dataRow:
-          if (keepsFirst && this.tag !== '') break
           this.rows.push(this.#readRow(body, description, times))
           description.driver?.rows.push(this.#readTextCells(body, description.driver.fields))
           break
         case pgMessageTypes.commandComplete:
-          if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
+          this.tag = port.text(body, end - 1)
           break
         case pgMessageTypes.parseComplete:
           this.hasParsed = true
@@ -226,9 +219,7 @@ export class PgResponseParser {
     this.tag = ''
     this.error = error
     this.hasParsed = false
-    this.sleptUs = 0
     this.rowChanges = []
-    this.session = []
     this.asynchronousMessages = noMessages
   }
 
@@ -302,14 +293,9 @@ export class PgResponseParser {
   #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
-    if (code === internalPgNoticeCodes.sleep) {
-      const seconds = Math.min(maxSleepS, Math.max(0, Number(text) || 0))
-      this.sleptUs += Math.round(seconds * 1e6)
-    } else if (code.startsWith('HIST')) {
+    if (code.startsWith('HIST')) {
       const schema = fields.get('s') ?? ''
       this.rowChanges.push({ code, schema, table: fields.get('t') ?? '', row: text })
-    } else if (code.startsWith('SESS')) {
-      this.session.push({ code, text })
     } else if (noticeSeverities.includes(fields.get('V') ?? '')) {
       this.#addAsynchronousMessage({ notice: toError(fields) })
     }

@@ -186,7 +186,7 @@ export class LiveInputs {
         this.#applyToProgram(input, index)
         break
       case 'date':
-        setRunEpoch(input.epochMs, true)
+        setRunEpoch(input.epochMs)
         break
       case 'open':
         this.#open(input, index)
@@ -302,7 +302,6 @@ export class LiveInputs {
       sim: this.#sim,
       lane: process?.instance.lane ?? this.#sender.lane,
       process,
-      usesServer: this.recording.program?.usesServer ?? false,
       to,
       options,
       emit: (message) => {

@@ -15,8 +15,6 @@ export interface ConnectionContext {
   readonly lane: number
   /** Present if the client is a process of a program that replaces a service. */
   readonly process: ProgramProcess | undefined
-  /** Whether the database of that program is on a server. */
-  readonly usesServer: boolean
   /** The database or the cache. */
   readonly to: string
   /** The settings of a database session, as command-line options of the server. */

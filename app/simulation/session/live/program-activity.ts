@@ -14,7 +14,6 @@ interface Wait {
 }
 
 export class ProgramActivity {
-  hasWaitedForEmbeddedDatabase = false
   /** Whether any process has received a request or a message. */
   hasReceivedWork = false
   readonly #sim: Simulation
@@ -122,7 +121,6 @@ export class ProgramActivity {
   }
 
   getResult(): Omit<ProgramResult, 'omittedChecks'> {
-    const { hasWaitedForEmbeddedDatabase } = this
     const refusedFeature = this.#refusedFeature
     const replicas = new Set(this.#instances.map(({ replica }) => replica))
     const crashPointCounts: Record<string, number> = {}
@@ -134,7 +132,6 @@ export class ProgramActivity {
       abandonedRequests: this.#abandonedRequests,
       hasStalledCaller: this.#stalledRequests.size > 0,
       crashPointCounts,
-      hasWaitedForEmbeddedDatabase,
       ...(refusedFeature !== undefined && { refusedFeature }),
     }
   }

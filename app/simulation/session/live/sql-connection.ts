@@ -7,8 +7,8 @@ import {
   isConnectionError,
 } from '../../platform/modules/pg/driver-session.ts'
 import { StartupSettings } from '../../platform/modules/pg/startup-settings.ts'
-import { classifyStatement } from '../../postgres/embedded/classify-statement.ts'
 import type { SessionListener } from '../../postgres/pg-module-backend.ts'
+import { classifyStatement } from '../../postgres/sql/classify-statement.ts'
 import { decodeBinaryValue, parseBytea } from '../../postgres/wire/binary-values.ts'
 import { isBinaryParam } from '../../postgres/wire/encode-params.ts'
 import {
@@ -27,7 +27,6 @@ import {
   TaskQueue,
 } from './outside-connection.ts'
 import { createProgramCrashPoints } from './program-crash-points.ts'
-import type { ProgramProcess } from './program-service.ts'
 
 /** The response to a query, or to the opening of a connection. */
 export interface SqlResponse {
@@ -94,7 +93,6 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
   })
   let isClosed = false
   let isWatching = false
-  let responseCount = 0
   /** The row of the latest response in the open transaction of a program, or 0. */
   let transactionRow = 0
 
@@ -105,7 +103,6 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
     }
     const asynchronousMessages = session.takeAsynchronousMessages()
     emit({ error, results: error ? [] : results, status: session.status, asynchronousMessages })
-    responseCount++
     if (process === undefined) {
       if (session.status !== 'I' && !isWatching) watchTransaction()
     } else {
@@ -125,16 +122,6 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
     checkLater(reportBlockedService)
   }
 
-  /** A server would make the program wait only for a conflicting lock. */
-  function watchStatement({ activity }: ProgramProcess): void {
-    const count = responseCount
-    checkLater(() => {
-      const isWaiting = !isClosed && count === responseCount
-      if (isWaiting && sim.databases!.blockedBy(client) !== '')
-        activity.hasWaitedForEmbeddedDatabase = true
-    })
-  }
-
   function reportBlockedService(): void {
     isWatching = false
     if (isClosed || session.status === 'I') return
@@ -146,21 +133,13 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
       watchTransaction()
       return
     }
-    const warning = `${blocked.name} is blocked while your transaction is open. End it with COMMIT or ROLLBACK. Orrery's embedded PostgreSQL runs one transaction at a time, whereas a server blocks only those that need the same locks.`
+    const warning = `${blocked.name} is blocked while your transaction is open. End it with COMMIT or ROLLBACK.`
     emit({ warning })
     context.notify(warning)
   }
 
-  function applySettings(statements: readonly string[], error: DatabaseErrorFields | null): void {
-    const [statement, ...rest] = statements
-    const failure = error ?? startup.error
-    if (failure !== null || statement === undefined) finish(failure)
-    else session.execute(toQuery(statement), (next) => applySettings(rest, next))
-  }
-
   function execute({ sql = '', extended, rejection }: ConnectionData): void {
     sim.enter(client, transactionRow, 0)
-    if (process !== undefined && !context.usesServer) watchStatement(process)
     if (extended !== undefined && extended.params === undefined) {
       session.describe(bindQuery(toQuery(sql), extended), finish)
       return
@@ -179,7 +158,7 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
 
   sim.enter(client, 0, 0)
   session.keepAsynchronousMessages()
-  session.connect(toQuery(''), (error) => applySettings(startup.listConnectStatements(), error))
+  session.connect(toQuery(''), (error) => finish(error))
   return {
     write: (data) => queue.add(() => execute(data)),
     cancel: () => session.cancel(),

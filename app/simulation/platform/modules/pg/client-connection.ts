@@ -26,7 +26,6 @@ export interface ClientEnvironment {
   readonly instance: ServiceInstance
   readonly DatabaseError: DatabaseErrorClass
   readonly readParameters: (config: ClientConfig) => ParameterReader
-  readonly createProcessId: () => number
   readonly nextTick: (task: () => void) => void
   /** Starts a timer and returns the function that cancels it. */
   readonly startTimer: (task: () => void, ms: number) => () => void
@@ -136,23 +135,16 @@ export class ClientConnection {
       onNotification: (notification) => this.#onNotification(notification),
     })
     this.#session = session
-    const settings = startup.listConnectStatements()
     const origin = { params: [], shown: undefined, line: asyncContext.line, request: sim.request }
-    const proceed = (error: DatabaseErrorFields | null): void => {
-      const text = settings.shift()
-      const failure = error ?? startup.error
-      if (failure !== null)
-        this.#fail(this.#toError({ ...failure, severity: 'FATAL' }, origin.line))
-      else if (text !== undefined) session.execute({ ...origin, text }, proceed)
+    session.connect({ ...origin, text: '' }, (error) => {
+      if (error !== null) this.#fail(this.#toError({ ...error, severity: 'FATAL' }, origin.line))
       else this.#runFromSocket(() => this.#finishConnecting())
-    }
-    session.connect({ ...origin, text: '' }, proceed)
+    })
   }
 
   #finishConnecting(): void {
     this.#state = 'connected'
-    this.processId = this.#environment.createProcessId()
-    this.#session!.setProcessId(this.processId)
+    this.processId = this.#session!.processId
     this.#settleConnect!(null)
     this.#emit('connect')
     this.#runNext()

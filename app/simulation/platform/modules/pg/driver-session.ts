@@ -10,16 +10,17 @@ import {
   describeStatementName,
   type StatementEncoding,
 } from '../../../postgres/driver-options.ts'
-import { transactionMisuseErrors } from '../../../postgres/embedded/job-executor.ts'
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
 import type { DatabaseDriverPort, SessionListener } from '../../../postgres/pg-module-backend.ts'
 import type { DbSession, DbTransaction } from '../../../postgres/session-types.ts'
 import { findNonDurableSqlProblem } from '../../../postgres/sql/non-durable-sql.ts'
+import { transactionMisuseErrors } from '../../../postgres/sql/rejected-statements.ts'
 import {
   type AsynchronousMessage,
   createPgError,
   type DatabaseErrorFields,
   type DriverResult,
+  type QueryResult,
 } from '../../../postgres/wire/response-parser.ts'
 import { resolveConnectionTarget } from './connection-target.ts'
 import { planQuery, type QueryStep } from './plan-query.ts'
@@ -101,6 +102,8 @@ export function warnAtLine(
 
 /** Runs one query at a time. No callback is called after {@link close}. */
 export class DriverSession {
+  /** The ID of the session's backend, once it has connected. */
+  processId = 0
   readonly #sim: Simulation
   readonly #instance: ServiceInstance
   readonly #port: DatabaseDriverPort
@@ -110,8 +113,6 @@ export class DriverSession {
   #isClosed = false
   readonly #startup: StartupSettings
   readonly #crashPoints: CrashPointSelector
-  /** The SQL that configures the session, until a statement has succeeded. */
-  #setupSql: string | undefined
   /** The text of the current query, until the database has checked its syntax. */
   #uncheckedScript: string | undefined
 
@@ -125,15 +126,10 @@ export class DriverSession {
   ) {
     this.#crashPoints = crashPoints
     this.#startup = startup
-    this.#setupSql = startup.setupSql
     this.#sim = sim
     this.#instance = instance
     this.#port = sim.databases as unknown as DatabaseDriverPort
     this.#session = this.#port.openSession(instance, listener)
-  }
-
-  setProcessId(processId: number): void {
-    this.#session.processId = processId
   }
 
   keepAsynchronousMessages(): void {
@@ -177,7 +173,8 @@ export class DriverSession {
     for (const message of [...target.warnings, ...refusals])
       warnAboutLimit({ sim, instance, line: query.line }, message)
     this.#session.replica = target.replica
-    this.#send('connect', '', query, done)
+    const { loginSettings } = this.#startup
+    this.#send('connect', '', query, (failure) => done(failure ?? error), { loginSettings })
   }
 
   /** Closes the connection, which rolls back an open transaction. */
@@ -270,11 +267,6 @@ export class DriverSession {
   }
 
   #executeStatement({ sql, offset }: QueryStep, query: DriverQuery, done: StepCallback): void {
-    const setting = this.#startup.findIndirectReset(sql)
-    if (setting !== undefined) {
-      const message = `PostgreSQL would reset ${setting} to the value from the options of this client, but Orrery does that only for a separate RESET or SET statement.`
-      warnAtLine(this.#sim, this.#instance, query.line, message)
-    }
     const respond: StepCallback = (error, result) => {
       this.#recordOutcome(error)
       if (error === null) this.#crashPoints.onResult?.(sql, result.tag)
@@ -285,8 +277,7 @@ export class DriverSession {
       else done({ ...error, position: error.position + offset }, result)
     }
     const { name, encoding } = query
-    const options = { name, encoding, restoreSql: this.#startup.getRestoreSql(sql) }
-    this.#send('none', sql, query, respond, options)
+    this.#send('none', sql, query, respond, { name, encoding })
   }
 
   #begin(step: QueryStep, query: DriverQuery, done: StepCallback): void {
@@ -348,8 +339,8 @@ export class DriverSession {
       }
     }
     const modes = sql === '' ? undefined : [sql]
-    const driverOptions = { ...options, setupSql: this.#setupSql, script: this.#uncheckedScript }
-    const hasOptions = control !== 'connect' && Object.values(driverOptions).some(Boolean)
+    const driverOptions = { ...options, script: this.#uncheckedScript }
+    const hasOptions = Object.values(driverOptions).some(Boolean)
     this.#uncheckedScript = undefined
     const request: StatementRequest = {
       control,
@@ -362,10 +353,13 @@ export class DriverSession {
       driverOptions: hasOptions ? driverOptions : undefined,
     }
     const respond = (error: DatabaseErrorFields | null, result = createTagResult('')): void => {
-      if (hasOptions && error === null) this.#setupSql = undefined
       if (!this.#isClosed && instance.alive) done(error, result)
     }
-    this.#port.sendStatement(instance, request, ({ driver }) => respond(null, driver), respond)
+    const resolve = ({ driver, processId = this.processId }: QueryResult): void => {
+      this.processId = processId
+      respond(null, driver)
+    }
+    this.#port.sendStatement(instance, request, resolve, respond)
     if (crashSide === 2) sim.crashPoints.crashAfterCall(instance)
   }
 }

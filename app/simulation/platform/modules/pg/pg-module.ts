@@ -12,8 +12,6 @@ import { type BasePoolClass, createPoolClass } from './pool.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
 import { createParameterReader } from './startup-settings.ts'
 
-const processIdsPerInstance = 10_000
-
 export function createPgModule(context: BuiltinModuleContext): object {
   const { sim, instance, getBinding, loadModule } = context
   const types = loadModule('pg-types') as unknown as TypeParsers
@@ -36,7 +34,6 @@ export function createPgModule(context: BuiltinModuleContext): object {
   }
 
   const defaults = createDefaults(types as SettableTypeParsers)
-  let connectionCount = 0
   const environment: ClientEnvironment = {
     sim,
     instance,
@@ -47,7 +44,6 @@ export function createPgModule(context: BuiltinModuleContext): object {
         loadModule('process').env as ModuleExports,
         defaults,
       ),
-    createProcessId: () => instance.lane * processIdsPerInstance + ++connectionCount,
     DatabaseError: createDatabaseErrorClass(),
     nextTick: loadModule('process').nextTick as ClientEnvironment['nextTick'],
     startTimer(task, ms) {

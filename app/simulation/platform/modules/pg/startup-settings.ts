@@ -1,14 +1,10 @@
 /** The settings that `pg` sends when it connects. They become the defaults of the session. */
-import { quoteSqlIdentifier } from '../../../postgres/sql/roles.ts'
-import { tokenizeSqlStatements } from '../../../postgres/sql/tokenizer.ts'
+import type { LoginSettings } from '../../../postgres/wire/cluster-interface.ts'
 import type { DatabaseErrorFields } from '../../../postgres/wire/response-parser.ts'
-import { escapeLiteral } from './escape.ts'
 
 const addressPattern =
   /^\w+:\/\/(?:(?<user>[^:/?]+)?(?::(?<password>[^/?]*))?@)?(?<host>\[.*?\]|[^:/?#]+)?(?::(?<port>\d+))?(?:\/(?<database>[^?#]+))?/
 const timeoutNames = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
-/** `SET` would treat the whole value of these lists as one name. */
-const listNames = ['search_path', 'temp_tablespaces']
 const environmentNames: Readonly<Record<string, string>> = {
   host: 'PGHOST',
   options: 'PGOPTIONS',
@@ -56,7 +52,7 @@ export class StartupSettings {
   readonly error: DatabaseErrorFields | null
   readonly read: ParameterReader
   /** Maps the name of each setting to its value. */
-  readonly #values = new Map<string, string | number>()
+  readonly #values = new Map<string, string>()
 
   constructor(read: ParameterReader) {
     this.read = read
@@ -64,58 +60,13 @@ export class StartupSettings {
     const applicationName = read('application_name') || read('fallback_application_name')
     if (applicationName) this.#values.set('application_name', String(applicationName))
     for (const name of timeoutNames) {
-      if (read(name)) this.#values.set(name, Number.parseInt(String(read(name)), 10))
+      if (read(name)) this.#values.set(name, String(Number.parseInt(String(read(name)), 10)))
     }
   }
 
-  /** The statements that the client sends while it connects. PostgreSQL can reject any of them. */
-  listConnectStatements(): string[] {
-    const names = [...this.#values.keys()].filter((name) => name !== 'application_name')
-    return names.map((name) => this.#buildSetSql(name))
-  }
-
-  /** Every application name is valid, so setting it needs no round trip. */
-  get setupSql(): string | undefined {
-    return this.#values.has('application_name') ? this.#buildSetSql('application_name') : undefined
-  }
-
-  /** Returns the SQL that must follow a statement that resets some of the settings. */
-  getRestoreSql(sql: string): string | undefined {
-    if (!this.#mayReset(sql)) return undefined
-    const [tokens = []] = tokenizeSqlStatements(sql.replaceAll('"', ''))
-    const match =
-      /^(?:reset|discard(?= all$)) (.+)$/.exec(tokens.join(' ')) ??
-      /^set (?:session |local )?(.+?)(?: to)? (?:default|(?<=time zone )local)$/.exec(
-        tokens.join(' '),
-      )
-    const target = match?.[1] === 'time zone' ? 'timezone' : match?.[1]?.replaceAll(' ', '.')
-    const names = [...this.#values.keys()].filter((name) => target === 'all' || target === name)
-    const isLocal = tokens[0] === 'set' && tokens[1] === 'local'
-    return names.map((name) => this.#buildSetSql(name, isLocal)).join('; ') || undefined
-  }
-
-  /** Returns a setting that the statement resets in a way that the client cannot follow. */
-  findIndirectReset(sql: string): string | undefined {
-    if (!this.#mayReset(sql)) return undefined
-    const pattern =
-      /\$[\s\S]*?\b(?:reset\s+([\w.]+)|set\s+(?:local\s+)?([\w.]+)\s*(?:=|to)\s*default)|set_config\s*\(\s*'([\w.]+)'\s*,\s*null/gi
-    const targets = [...sql.matchAll(pattern)].map(([, a, b, c]) => (a ?? b ?? c)!.toLowerCase())
-    return [...this.#values.keys()].find(
-      (name) => targets.includes(name) || targets.includes('all'),
-    )
-  }
-
-  #mayReset(sql: string): boolean {
-    return this.#values.size > 0 && /reset|discard|default|zone|set_config/i.test(sql)
-  }
-
-  #buildSetSql(name: string, isLocal = false): string {
-    const value = this.#values.get(name)!
-    const command = isLocal ? 'set local' : 'set'
-    if (typeof value === 'number') return `${command} ${name} = ${value}`
-    const literal = escapeLiteral(value.replaceAll('\0', ''))
-    if (listNames.includes(name)) return `select set_config('${name}', ${literal}, ${isLocal})`
-    return `${command} ${quoteSqlIdentifier(name)} = ${literal}`
+  /** PostgreSQL can reject any of them. */
+  get loginSettings(): LoginSettings {
+    return [...this.#values]
   }
 
   /** Reads command-line arguments of the server, such as `-c name=value` and `--name=value`. */

@@ -1,0 +1,256 @@
+import { abortTransactionSql, type DriverCommand, type DriverOptions } from '../driver-options.ts'
+import type { DbTransaction } from '../session-types.ts'
+import {
+  formatPlanCells,
+  installRowHistoryTriggersSql,
+  removeHistoryTriggersFromPlan,
+} from '../sql/bootstrap-sql.ts'
+import { classifyStatement, type SqlStatementInfo } from '../sql/classify-statement.ts'
+import { countPlanReadsAsHits } from '../sql/plan-buffers.ts'
+import {
+  assertInternalSqlSucceeded,
+  explainSqlParameterCountMismatch,
+  getUnsupportedScriptError,
+  getUnsupportedStatementError,
+} from '../sql/rejected-statements.ts'
+import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
+import { buildTableCopySql, toTableCopyNotices } from '../sql/table-copies.ts'
+import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
+import { ConnectionTimeouts } from '../timeouts.ts'
+import type {
+  BackendReply,
+  CompletedReply,
+  LoginSettings,
+  PostgresCluster,
+  WaitingReply,
+} from '../wire/cluster-interface.ts'
+import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
+import { PgMessageWriter } from '../wire/message-writer.ts'
+import {
+  createEmptyPgDescription,
+  type DatabaseErrorFields,
+  type DriverResult,
+  PgResponseParser,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
+import { RelationWorkMeter } from './relation-work.ts'
+
+/** A fault keeps a transaction open for this time before it commits. */
+export interface CommitHold {
+  readonly state: 'held'
+  readonly forUs: number
+}
+
+/** Work that yields whenever it must pause. Other connections run until it is continued. */
+export type PausableWork<T> = Generator<WaitingReply | CommitHold, T, void>
+
+const administratorShutdownError: DatabaseErrorFields = {
+  severity: 'FATAL',
+  code: '57P01',
+  message: 'terminating connection due to administrator command',
+}
+
+/** A connection with a backend of its own. {@link response} holds the latest response. */
+export class BackendConnection {
+  readonly response: PgResponseParser
+  /** It is 0 until the connection has logged in. */
+  processId = 0
+  /** Why the backend has exited, or null. Every later request fails with this error. */
+  endError: DatabaseErrorFields | null = null
+  /** The open transaction, if any. */
+  transaction: DbTransaction | null = null
+  readonly timeouts = new ConnectionTimeouts()
+  readonly relationWork = new RelationWorkMeter()
+  /** The names that a `pg` client has prepared. As in `pg`, they outlast `DISCARD ALL`. */
+  readonly preparedNames = new Set<string>()
+  /** What the backend reported about the last statement or script of its client. */
+  statementReply: CompletedReply | null = null
+  readonly #cluster: PostgresCluster
+  readonly #wire: PgMessageWriter
+  readonly #evictionError: DatabaseErrorFields
+
+  constructor(cluster: PostgresCluster, evictionError = administratorShutdownError) {
+    this.#cluster = cluster
+    this.#evictionError = evictionError
+    this.response = new PgResponseParser(cluster, Date)
+    this.#wire = new PgMessageWriter(cluster)
+  }
+
+  /** Whether no transaction is open. */
+  get isIdle(): boolean {
+    return this.response.status === PgTransactionStatus.idle
+  }
+
+  *logIn(user: string, settings: LoginSettings): PausableWork<void> {
+    const reply = this.#cluster.connect(user, settings)
+    this.processId = reply.processId
+    yield* this.#receive(reply)
+  }
+
+  /** Lets a backend that has no request handle its signals. It can receive notifications or exit. */
+  handleSignals(): void {
+    const reply = this.#cluster.resume(this.processId)
+    // An exiting backend can wait for a lock on its temporary tables, and is woken again later.
+    if (reply.state === 'waiting') return
+    const messages = new PgResponseParser(this.#cluster, Date)
+    messages.read(reply.length, createEmptyPgDescription())
+    this.response.notifications.push(...messages.notifications)
+    if (reply.state === 'ended') this.endError ??= messages.error ?? this.#evictionError
+  }
+
+  /**
+   * Executes one statement and returns its classification, or null if it was rejected before it was
+   * sent. `driver` receives the text form of the result.
+   */
+  *execute(
+    sql: string,
+    params: EncodedSqlParams,
+    driver: DriverResult | null = null,
+    { name = '', encoding }: DriverOptions = {},
+  ): PausableWork<SqlStatementInfo | null> {
+    const { response } = this
+    const statement = classifyStatement(sql)
+    const rejection = getUnsupportedStatementError(statement, this.isIdle)
+    this.statementReply = null
+    if (rejection !== null) {
+      response.setError(rejection)
+      return null
+    }
+    if (this.isIdle && mentionsVacuum(sql)) yield* this.queryInternal(flushWalSql)
+    // The text of a date or an array depends on whether the parameter has a JSON type.
+    const needsTypes = params.some((param) => param instanceof AmbiguousJsonParam)
+    const types = needsTypes ? yield* this.describe(sql) : []
+    if (needsTypes && response.error !== null) return statement
+    const wire = this.#wire
+    if (!this.preparedNames.has(name)) wire.parse(name, sql, encoding?.types)
+    wire.bind(name, params, types, encoding?.resultFormats)
+    wire.describePortal()
+    wire.execute()
+    wire.sync()
+    this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver))
+    if (name !== '' && response.hasParsed) this.preparedNames.add(name)
+    response.error = explainSqlParameterCountMismatch(response.error, params.length)
+    if (statement.isPlan) {
+      response.rows = removeHistoryTriggersFromPlan(response.rows)
+      countPlanReadsAsHits(response.rows)
+      if (driver !== null) driver.rows = formatPlanCells(response.rows)
+    }
+    if (response.error === null && statement.kind === 'schema')
+      yield* this.queryInternal(installRowHistoryTriggersSql)
+    return statement
+  }
+
+  /** Adds the rows of the tables that a successful script has altered to the last response. */
+  *copyAlteredTables(script: string): PausableWork<void> {
+    const { response } = this
+    const sql = response.error === null && buildTableCopySql(script)
+    if (!sql) return
+    const { length } = response.rowChanges
+    const tables = yield* this.queryInternal(sql)
+    const copies = toTableCopyNotices(tables, response.rowChanges.splice(length))
+    response.rowChanges = response.rowChanges.concat(copies)
+  }
+
+  /** Begins or ends a transaction. */
+  *control(sql: string): PausableWork<void> {
+    this.#wire.query(sql)
+    yield* this.#exchange()
+  }
+
+  /** Runs a command that accompanies a statement of a `pg` client, and returns its error. */
+  *runDriverCommand({ kind, sql }: DriverCommand): PausableWork<DatabaseErrorFields | null> {
+    if (kind === 'query') this.#wire.query(sql)
+    else {
+      this.#wire.parse('', sql)
+      this.#wire.sync()
+    }
+    yield* this.#exchange()
+    return this.response.error
+  }
+
+  /** Puts the open transaction into the failed state, as a canceled statement does. */
+  *abort(): PausableWork<void> {
+    yield* this.control(abortTransactionSql)
+  }
+
+  /** Executes a multi-statement script, such as a migration, as one transaction. */
+  *script(sql: string): PausableWork<void> {
+    const rejection = getUnsupportedScriptError(sql, tokenizeSqlStatements(sql))
+    if (rejection !== null) {
+      this.response.setError(rejection)
+      return
+    }
+    if (mentionsVacuum(sql)) yield* this.queryInternal(flushWalSql)
+    yield* this.control(sql)
+    // A dump starts by clearing the search path, which must not affect later statements.
+    if (this.response.error === null && this.isIdle)
+      yield* this.queryInternal(`reset search_path; ${installRowHistoryTriggersSql}`)
+  }
+
+  /** Parses a statement and returns the types of its parameters. `driver` receives its columns. */
+  *describe(
+    sql: string,
+    types?: readonly number[],
+    driver?: DriverResult,
+  ): PausableWork<readonly number[]> {
+    const description = createEmptyPgDescription(driver)
+    this.#wire.parse('', sql, types)
+    this.#wire.describe('')
+    this.#wire.sync()
+    yield* this.#exchange(description)
+    return description.types
+  }
+
+  /**
+   * Runs internal statements and returns their rows. Only their row changes are added to the last
+   * response, unless something interrupted them, in which case that error replaces it.
+   */
+  *queryInternal(sql: string): PausableWork<readonly unknown[]> {
+    const { response } = this
+    const { rows, tag, error, rowChanges: earlierChanges, asynchronousMessages } = response
+    yield* this.control(sql)
+    if (this.endError !== null || isInterruption(response.error)) return []
+    assertInternalSqlSucceeded(response.error)
+    const internalRows = response.rows
+    const rowChanges = earlierChanges.concat(response.rowChanges)
+    Object.assign(response, { rows, tag, error, rowChanges, asynchronousMessages })
+    return internalRows
+  }
+
+  *#exchange(description = createEmptyPgDescription()): PausableWork<CompletedReply | null> {
+    const length = this.#wire.take()
+    const reply: BackendReply =
+      this.endError === null
+        ? this.#cluster.send(this.processId, length)
+        : { state: 'ended', processId: this.processId, length: 0 }
+    return yield* this.#receive(reply, description)
+  }
+
+  /** Waits for the end of a request, and reads its response. Returns null if the backend exited. */
+  *#receive(
+    first: BackendReply,
+    description = createEmptyPgDescription(),
+  ): PausableWork<CompletedReply | null> {
+    const { response } = this
+    let reply = first
+    while (reply.state === 'waiting') {
+      yield reply
+      // A crash of the database can have ended the backend during the wait.
+      reply = this.#cluster.resume(this.processId)
+    }
+    response.read(reply.length, description)
+    if (reply.state === 'ready') {
+      this.timeouts.valuesMs = reply.timeouts
+      this.relationWork.add(reply.relations, this.isIdle)
+      return reply
+    }
+    this.endError ??= response.error ?? this.#evictionError
+    response.setError(this.endError)
+    response.status = PgTransactionStatus.idle
+    return null
+  }
+}
+
+/** Whether an error reports a timeout, a cancellation, or a conflict with another transaction. */
+const isInterruption = (error: DatabaseErrorFields | null): boolean =>
+  error !== null && /^(?:40|55P03|57014)/.test(error.code)

@@ -1,0 +1,372 @@
+import { type DriverOptions, markParseError, screenDriverStatement } from '../driver-options.ts'
+import {
+  type CommittedRowChange,
+  chargeCommit,
+  type DatabaseJob,
+  type DbTransaction,
+  getBeginSql,
+} from '../session-types.ts'
+import { buildRowHistoryLoginSetting } from '../sql/bootstrap-sql.ts'
+import { classifyStatement, type SqlStatementInfo } from '../sql/classify-statement.ts'
+import { addPgErrorHint } from '../sql/error-hints.ts'
+import { transactionMisuseErrors } from '../sql/rejected-statements.ts'
+import { getServiceLogin } from '../sql/roles.ts'
+import { sqlWarningMessages } from '../sql/sql-warnings.ts'
+import { buildTableCopySql } from '../sql/table-copies.ts'
+import { getBaseCostUs, getWriteCostUs } from '../statement-costs.ts'
+import type { RowChangeLog } from '../tables/change-log.ts'
+import {
+  canRunInTransactionBlock,
+  failJobAtDeadline,
+  needsAutocommit,
+  type SqlTimeoutDeadline,
+  wouldMissDeadline,
+} from '../timeouts.ts'
+import { createDriverResult, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import type { BackendConnection, PausableWork } from './connection.ts'
+import type { DatabaseActorOptions } from './options.ts'
+import type { PageCosts } from './page-costs.ts'
+
+/** What the connections to one database share. */
+export interface JobContext extends DatabaseActorOptions {
+  /** The applied migrations, identified by {@link getMigrationKey}. */
+  readonly applied: Set<string>
+  /** Null if page accesses and examined rows have no cost. */
+  readonly pageCosts: PageCosts | null
+  nowUs(): number
+  /** The time that the running statement has spent in a loop that reads the clock. */
+  getWaitedUs(): number
+  getSlowdownFactor(job: DatabaseJob): number
+  mayHoldCommit(job: DatabaseJob): boolean
+  holdCommit(job: DatabaseJob): number
+  /** Reports a warning at the line of the job. */
+  warn(job: DatabaseJob, message: string): void
+}
+
+export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
+
+const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
+
+/** Executes the jobs of one connection and computes their virtual cost. */
+export class JobExecutor {
+  readonly #connection: BackendConnection
+  readonly #history: RowChangeLog | null
+  readonly #context: JobContext
+  /** Whether the last statement wrote. */
+  #hasWritten = false
+  /** The deadline of the current job, until the job has been checked against it. */
+  #deadline: SqlTimeoutDeadline | null = null
+
+  constructor(connection: BackendConnection, history: RowChangeLog | null, context: JobContext) {
+    this.#connection = connection
+    this.#history = history
+    this.#context = context
+  }
+
+  /**
+   * Executes a job, and returns the row changes that it made visible. `startedUs` is the time at
+   * which the job reached its connection.
+   */
+  *execute(job: DatabaseJob, startedUs: number): PausableWork<readonly CommittedRowChange[]> {
+    const [connection, context] = [this.#connection, this.#context]
+    const { control, driverOptions } = job
+    if (connection.processId === 0) {
+      yield* this.#logIn(job)
+      if (control === 'connect' || job.error !== null) return []
+    }
+    if (context.pageCosts !== null) yield* context.pageCosts.prepare(job, connection)
+    const isLimited = control === 'none' || control === 'migrate'
+    this.#deadline = isLimited ? connection.timeouts.forStatement(startedUs) : null
+    const changes = yield* driverOptions
+      ? this.#executeForDriver(job, driverOptions)
+      : this.#execute(job)
+    yield* this.#chargePages(job)
+    if (job.error === null && this.#missesDeadline(job))
+      context.warn(job, sqlWarningMessages.notCanceled)
+    connection.timeouts.recordStatus(connection.response.status, context.nowUs())
+    return changes
+  }
+
+  /** Fails a job that has not begun, with the effect that an error has on its transaction. */
+  *refuse(
+    job: DatabaseJob,
+    error: DatabaseErrorFields,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    if (!this.#connection.isIdle) yield* this.#connection.abort()
+    if (job.control === 'begin') job.transaction!.state = 'over'
+    fail(job, error)
+    return []
+  }
+
+  *#logIn(job: DatabaseJob): PausableWork<void> {
+    const connection = this.#connection
+    const { loginSettings = [], history } = this.#context
+    yield* connection.logIn(getServiceLogin(job.session.service), [
+      ...(job.driverOptions?.loginSettings ?? []),
+      ...loginSettings,
+      buildRowHistoryLoginSetting(history),
+    ])
+    if (connection.endError === null)
+      job.result = { rows: [], rowCount: 0, processId: connection.processId }
+    else {
+      fail(job, connection.endError)
+      if (job.transaction !== null) job.transaction.state = 'over'
+    }
+  }
+
+  *#chargePages(job: DatabaseJob): PausableWork<void> {
+    const { pageCosts } = this.#context
+    if (pageCosts === null) return
+    const isSchemaChange = job.control === 'migrate' || classifyStatement(job.sql).kind === 'schema'
+    yield* pageCosts.charge(job, this.#connection, isSchemaChange)
+  }
+
+  #missesDeadline(job: DatabaseJob): boolean {
+    if (this.#deadline === null) return false
+    const context = this.#context
+    return wouldMissDeadline(job, this.#deadline, context.nowUs(), context.getSlowdownFactor(job))
+  }
+
+  /** Makes the job fail if it took too long, and returns whether it did. */
+  *#enforceDeadline(job: DatabaseJob): PausableWork<boolean> {
+    if (this.#deadline === null) return false
+    yield* this.#chargePages(job)
+    const deadline = this.#missesDeadline(job) ? this.#deadline : null
+    this.#deadline = null
+    if (deadline === null) return false
+    failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
+    return true
+  }
+
+  /** Makes the job fail if it added data to a full database, and returns whether it did. */
+  #enforceStorageLimit(job: DatabaseJob): boolean {
+    if (job.error !== null) return false
+    const error = this.#context.storage?.findError(this.#connection.response.rowChanges)
+    if (error) fail(job, error)
+    return Boolean(error)
+  }
+
+  *#executeForDriver(
+    job: DatabaseJob,
+    options: DriverOptions,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    const connection = this.#connection
+    const { name } = options
+    const screening = screenDriverStatement(options, connection.response.status)
+    let step = screening.next()
+    while (!step.done) step = screening.next(yield* connection.runDriverCommand(step.value))
+    if (step.value !== null) {
+      fail(job, step.value)
+      job.costUs = getBaseCostUs(job, this.#context.costs)
+      if (job.control === 'begin') job.transaction!.state = 'over'
+      return []
+    }
+    if (options.describe !== undefined) {
+      yield* this.#describe(job, options.describe)
+      return []
+    }
+    const changes = yield* this.#execute(job)
+    if (job.error !== null && name !== undefined && !connection.preparedNames.has(name))
+      job.error = markParseError(job.error)
+    return changes
+  }
+
+  *#describe(
+    job: DatabaseJob,
+    { sql, types }: NonNullable<DriverOptions['describe']>,
+  ): PausableWork<void> {
+    const driver = createDriverResult(job.session)!
+    job.costUs = getBaseCostUs(job, this.#context.costs)
+    driver.parameterTypes = yield* this.#connection.describe(sql, types, driver)
+    this.#copyResponse(job)
+    if (job.result !== null) job.result.driver = driver
+  }
+
+  *#execute(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
+    job.result = null
+    job.error = null
+    job.costUs = getBaseCostUs(job, this.#context.costs)
+    switch (job.control) {
+      case 'begin':
+        return yield* this.#begin(job, job.transaction!)
+      case 'commit': {
+        const transaction = this.#connection.transaction!
+        if (transaction.hasWritten) yield* this.#holdCommit(job)
+        return yield* this.#end(job, 'commit', transaction)
+      }
+      case 'rollback':
+        return yield* this.#end(job, 'rollback', this.#connection.transaction!)
+      case 'gone': {
+        const transaction = this.#connection.transaction!
+        yield* this.#end(job, 'rollback', transaction)
+        job.error = transaction.terminatedBy
+        return []
+      }
+      case 'migrate':
+        return yield* this.#migrate(job)
+      default:
+        if (job.transaction === null) return yield* this.#executeStandalone(job)
+        return yield* this.#executeInTransaction(job, job.transaction)
+    }
+  }
+
+  /** Waits while a fault holds a commit. */
+  *#holdCommit(job: DatabaseJob): PausableWork<void> {
+    const holdUs = this.#context.holdCommit(job)
+    if (holdUs > 0) yield { state: 'held', forUs: holdUs }
+  }
+
+  *#begin(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    yield* this.#connection.control(getBeginSql(job))
+    this.#copyResponse(job)
+    transaction.state = job.error === null ? 'open' : 'over'
+    this.#connection.transaction = job.error === null ? transaction : null
+    return []
+  }
+
+  *#end(
+    job: DatabaseJob,
+    command: 'commit' | 'rollback',
+    transaction: DbTransaction,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    const connection = this.#connection
+    yield* connection.control(command)
+    this.#copyResponse(job)
+    const { tag, rowChanges: rowNotices } = connection.response
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(rowNotices)
+    if (!connection.isIdle) yield* connection.control('rollback')
+    this.#release(transaction)
+    const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
+    if (isCommitted && transaction.hasWritten) chargeCommit(job, this.#context.costs)
+    if (command === 'commit' && job.error === null && !isCommitted)
+      fail(job, transactionMisuseErrors.rolledBack)
+    return this.#history?.end(isCommitted) ?? []
+  }
+
+  *#executeInTransaction(
+    job: DatabaseJob,
+    transaction: DbTransaction,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    const statement = yield* this.#executeStatement(job)
+    // For a `pg` client, an error that Orrery reports fails the transaction like any other.
+    const isRefused = this.#enforceStorageLimit(job) || (statement === null && job.session.isDriver)
+    if ((yield* this.#enforceDeadline(job)) || isRefused) yield* this.#connection.abort()
+    if (job.error === null && statement !== null) {
+      this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
+    }
+    transaction.hasWritten ||= this.#hasWritten
+    if (!this.#connection.isIdle) return []
+    // A procedure ended the transaction, or the backend exited.
+    this.#release(transaction)
+    if (job.error === null) fail(job, transactionMisuseErrors.endedInside)
+    return this.#history?.end(false) ?? []
+  }
+
+  *#executeStandalone(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
+    // An altered table must stay locked until it has been copied.
+    const isCopied = this.#context.copiesAlteredTables && buildTableCopySql(job.sql) !== null
+    const mayBeUndone =
+      this.#deadline !== null || this.#context.storage?.isFull || this.#context.mayHoldCommit(job)
+    if ((mayBeUndone || isCopied) && canRunInTransactionBlock(classifyStatement(job.sql))) {
+      const changes = yield* this.#executeInBlock(job)
+      if (changes !== null) return changes
+    }
+    yield* this.#executeStatement(job)
+    this.#history?.add(this.#connection.response.rowChanges)
+    if (!this.#connection.isIdle) {
+      yield* this.#connection.control('rollback')
+      fail(job, transactionMisuseErrors.begunAlone)
+    }
+    if (job.error === null && this.#hasWritten) chargeCommit(job, this.#context.costs)
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
+  *#executeInBlock(job: DatabaseJob): PausableWork<readonly CommittedRowChange[] | null> {
+    const connection = this.#connection
+    const { response } = connection
+    const { costs } = this.#context
+    yield* connection.control('begin')
+    yield* this.#executeStatement(job)
+    if (needsAutocommit(job.error)) {
+      yield* connection.control('rollback')
+      job.costUs = costs.statementUs
+      return null
+    }
+    this.#history?.add(response.rowChanges)
+    this.#enforceStorageLimit(job)
+    yield* this.#enforceDeadline(job)
+    if (job.error === null && this.#hasWritten) yield* this.#holdCommit(job)
+    yield* connection.control(job.error === null ? 'commit' : 'rollback')
+    this.#history?.add(response.rowChanges)
+    if (response.error !== null) fail(job, response.error)
+    if (job.error === null && this.#hasWritten) chargeCommit(job, costs)
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  *#migrate(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
+    const { applied, costs } = this.#context
+    const key = getMigrationKey(job.session.service, job.sql)
+    if (applied.has(key)) {
+      job.result = { rows: [], rowCount: 0 }
+      return []
+    }
+    yield* this.#connection.script(job.sql)
+    if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
+    this.#copyResponse(job)
+    this.#history?.add(this.#connection.response.rowChanges)
+    if (!this.#connection.isIdle) {
+      yield* this.#connection.control('rollback')
+      fail(job, transactionMisuseErrors.leftOpen)
+    }
+    if (job.error === null) applied.add(key)
+    chargeCommit(job, costs)
+    return this.#history?.end(job.error === null) ?? []
+  }
+
+  *#executeStatement(job: DatabaseJob): PausableWork<SqlStatementInfo | null> {
+    const driver = createDriverResult(job.session)
+    const { sql, params, driverOptions } = job
+    const statement = yield* this.#connection.execute(sql, params ?? [], driver, driverOptions)
+    if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
+    this.#copyResponse(job)
+    if (driver !== null && job.result !== null) job.result.driver = driver
+    const { response, statementReply } = this.#connection
+    const nestedStatements = Math.max(0, (statementReply?.tableStatements ?? 0) - 1)
+    job.costUs += nestedStatements * (this.#context.costs.nestedStatementUs ?? 0)
+    this.#hasWritten =
+      statement?.kind === 'schema' ||
+      writeTagPattern.test(response.tag) ||
+      statementReply?.hasWritten === true
+    return statement
+  }
+
+  /** Copies the connection's response and its cost to the job. */
+  #copyResponse(job: DatabaseJob): void {
+    const { response } = this.#connection
+    const { costs, owners } = this.#context
+    job.error = response.error && addPgErrorHint(response.error, job.session.service, owners)
+    job.session.asynchronousMessages?.push(...response.asynchronousMessages)
+    if (response.rowChanges.length > 0) job.writtenRows = response.rowChanges
+    job.costUs += this.#context.getWaitedUs() + getWriteCostUs(response.rowChanges, costs)
+    job.result = null
+    if (response.error !== null) return
+    const { rows, rowCount } = response
+    job.result = { rows, rowCount }
+    job.costUs += rowCount * costs.rowUs
+  }
+
+  #release(transaction: DbTransaction): void {
+    transaction.state = 'over'
+    this.#connection.transaction = null
+  }
+}
+
+function fail(job: DatabaseJob, error: DatabaseErrorFields): void {
+  job.result = null
+  job.error = error
+}

@@ -1,0 +1,66 @@
+/** Asks PostgreSQL what a backend waits for, and describes the answer. */
+import type { LockWait } from '../session-types.ts'
+import type { OwnerConnection } from '../tables/owner-connection.ts'
+
+interface AwaitedLock {
+  readonly type: string
+  /** The relation of the lock or, for a row, the tables that the row can belong to. */
+  readonly relations: readonly string[]
+  readonly key: string
+  readonly blockers: readonly number[]
+}
+
+/**
+ * A statement that wants a locked row waits for the transaction that locked it. It usually has a
+ * lock on the row's tuple meanwhile. Otherwise, the row is in a table that both sessions write.
+ */
+const buildAwaitedLockSql = (processId: number): string => `
+with locks as materialized (select * from pg_locks), own as (select * from locks where pid = ${processId})
+select locktype as type, blockers,
+  case objsubid when 1 then (classid::bigint << 32 | objid::bigint)::text
+    else concat('(', classid::integer, ', ', objid::integer, ')') end as key,
+  array(select relname::text from pg_class where relkind <> 'i' and oid = any (coalesce(
+    nullif(array_remove(array[awaited.relation], null), '{}'),
+    (select array_agg(relation) from own where locktype = 'tuple'),
+    array(select relation from own where mode in ('RowShareLock', 'RowExclusiveLock')
+      intersect select relation from locks where pid = any (blockers) and mode <> 'AccessShareLock')
+  ))) as relations
+from own awaited, pg_blocking_pids(${processId}) blockers where not granted`
+
+function describeLock({ type, relations, key }: AwaitedLock): string {
+  const name = relations.length === 1 ? relations[0]! : null
+  switch (type) {
+    case 'advisory':
+      return `the advisory lock ${key}`
+    case 'transactionid':
+    case 'tuple':
+      return name === null ? 'a row lock' : `a row lock in ${name}`
+    case 'relation':
+      return name === null ? 'a table lock' : `a table lock on ${name}`
+    case 'virtualxid':
+      return 'the end of an earlier transaction'
+    default:
+      return 'a lock'
+  }
+}
+
+/** Returns null if the backend does not wait for a lock. */
+export function findLockWait(
+  owner: OwnerConnection,
+  processId: number,
+  findHolder: (processId: number) => LockWait['holders'][number] | undefined,
+): LockWait | null {
+  const [awaited] = owner.query(buildAwaitedLockSql(processId)) as AwaitedLock[]
+  if (awaited === undefined) return null
+  const holders = [...new Set(awaited.blockers)].flatMap((id) => findHolder(id) ?? [])
+  return { lock: describeLock(awaited), isAdvisory: awaited.type === 'advisory', holders }
+}
+
+/** Returns a phrase that starts with "waits". */
+export function describeLockWait({ lock, holders }: LockWait): string {
+  const names = holders.map(({ session, transaction }) => {
+    if (transaction === null || transaction.line === 0) return session.instance
+    return `${session.instance} in the transaction opened at ${session.describeLine(transaction.line)}`
+  })
+  return `waits for ${lock}, behind ${[...new Set(names)].join(' and ') || 'another session'}`
+}

@@ -1,0 +1,77 @@
+/** Collects the warnings about a database's statements, and about those that are stuck at the end. */
+
+import type { RunWarning } from '../../../model/protocol/run-types.ts'
+import type { DatabaseJob, DbTransaction } from '../session-types.ts'
+import { findSqlWarnings } from '../sql/sql-warnings.ts'
+import { findPoolExhaustion, type InstanceConnectionPool } from './connection-pool.ts'
+import type { PooledConnection } from './pooled-connection.ts'
+
+/** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
+const stuckUs = 1_000_000
+
+interface DatabaseAtEnd<J extends DatabaseJob> {
+  /** The pools of `db`. */
+  readonly pools: readonly InstanceConnectionPool<J>[]
+  readonly poolSize: number
+  readonly connections: Iterable<PooledConnection<J>>
+  readonly endUs: number
+}
+
+export class DatabaseWarningCollector<J extends DatabaseJob> {
+  readonly #warnings = new Map<string, RunWarning>()
+
+  recordExecuted(job: J): void {
+    if (job.error !== null) return
+    for (const message of findSqlWarnings(job)) this.warn(job, message)
+  }
+
+  /** Records a warning once for each line. */
+  warn(job: DatabaseJob, message: string): void {
+    const warning = createWarning(job, message)
+    this.#warnings.set(getKey(warning), warning)
+  }
+
+  /** `describeWait` returns a phrase that starts with "waits" for a blocked job. */
+  list(
+    { pools, poolSize, connections, endUs }: DatabaseAtEnd<J>,
+    describeWait: (job: J) => string | null,
+  ): RunWarning[] {
+    const exhausted = pools.flatMap((pool) => findPoolExhaustion(pool, poolSize, endUs) ?? [])
+    // The warning about a pool replaces the warnings about each of its transactions.
+    const explained = new Set(exhausted.flatMap((exhaustion) => exhaustion.connections))
+    const warnings = [...exhausted.map(({ warning }) => warning), ...this.#warnings.values()]
+    for (const connection of connections) {
+      const { backend, job, openedUs, lockWait } = connection
+      if (explained.has(connection)) continue
+      // A standby waits for an advisory lock on purpose.
+      const isStandby = lockWait?.isAdvisory && backend.transaction === null
+      if (job !== null && lockWait !== null && !isStandby && endUs - lockWait.sinceUs >= stuckUs) {
+        const duration = formatSeconds(endUs - lockWait.sinceUs)
+        const message = `This statement had been blocked for ${duration} when the run ended. It ${describeWait(job)}.`
+        warnings.push(createWarning(job, message))
+      } else if (backend.transaction !== null && endUs - openedUs >= stuckUs)
+        warnings.push(createOpenTransactionWarning(backend.transaction, endUs - openedUs))
+    }
+    // Several connections can be stuck at one line in the same way.
+    return [...new Map(warnings.map((warning) => [getKey(warning), warning])).values()]
+  }
+}
+
+const getKey = ({ file, line, message }: RunWarning): string => `${file} ${line} ${message}`
+const formatSeconds = (us: number): string => `${(us / 1e6).toFixed(1)} s`
+
+function createWarning(
+  { session, line }: DatabaseJob | DbTransaction,
+  message: string,
+): RunWarning {
+  return { message, file: session.file, line, service: session.service }
+}
+
+function createOpenTransactionWarning(transaction: DbTransaction, openUs: number): RunWarning {
+  const { instance, isDriver } = transaction.session
+  const advice = isDriver
+    ? 'Check that every path sends COMMIT or ROLLBACK before it releases the client.'
+    : 'Check its callback for an await that never finishes.'
+  const message = `The transaction that ${instance} opened here had been open for ${formatSeconds(openUs)} when the run ended. ${advice}`
+  return createWarning(transaction, message)
+}

@@ -1,0 +1,94 @@
+/**
+ * An embedded PostgreSQL with one backend for each connection. Only one backend runs at a time, and
+ * it runs until it has responded or must wait. The caller decides what runs next.
+ */
+import type { PostgresTransport } from './transport-interface.ts'
+
+/** The number of connections that a database can have at once. */
+export const maxBackends = 250
+
+/** Settings that a session requests at login. They become its defaults. */
+export type LoginSettings = readonly (readonly [name: string, value: string])[]
+
+/** The work of a backend on a table, index, or sequence since its transaction began. */
+export interface RelationCounters {
+  readonly id: number
+  /** Buffer accesses, whether or not the page was in memory. */
+  readonly accesses: number
+  /** The rows that sequential scans of a table have read, or the entries read from an index. */
+  readonly examined: number
+  readonly inserted: number
+  /** Rows updated or deleted. */
+  readonly changed: number
+}
+
+/** The current timeouts of a session, in milliseconds. A value of 0 disables a timeout. */
+export interface SessionTimeoutsMs {
+  readonly statement: number
+  readonly transaction: number
+  readonly idleInTransaction: number
+  readonly idleSession: number
+}
+
+/** A backend has responded, and `responseBuffer` holds the response. */
+export interface CompletedReply {
+  readonly state: 'ready'
+  readonly processId: number
+  readonly length: number
+  /** Whether PostgreSQL assigned a transaction ID, as it does at the first write. */
+  readonly hasWritten: boolean
+  /** The executed statements that accessed a table, including those in functions. */
+  readonly tableStatements: number
+  /** Empty unless {@link PostgresCluster.countsRelations} is set. */
+  readonly relations: readonly RelationCounters[]
+  readonly timeouts: SessionTimeoutsMs
+}
+
+export interface WaitingReply {
+  readonly state: 'waiting'
+  readonly processId: number
+  /** The length of the response so far. The next reply of the backend starts with it again. */
+  readonly length: number
+  /** `other` includes a wait for a safe snapshot, and VACUUM's wait for a page. */
+  readonly cause: 'lock' | 'sleep' | 'other'
+  /** When a timer of the backend expires, on the database's clock. It can be Infinity. */
+  readonly wakeUs: number
+}
+
+/** A backend has exited. `responseBuffer` holds its last messages, which usually say why. */
+export interface EndedReply {
+  readonly state: 'ended'
+  readonly processId: number
+  readonly length: number
+}
+
+export type BackendReply = CompletedReply | WaitingReply | EndedReply
+
+/**
+ * All backends use the same buffers, so a response must be read before the next call. `exec` uses
+ * the backend of the database's owner, which never waits: it ends the backends that block it.
+ */
+export interface PostgresCluster extends PostgresTransport {
+  /** The reason why the whole database has terminated, or null. Every call then throws. */
+  readonly ended: string | null
+  /** A number that changes with each committed change of the catalog. */
+  readonly catalogVersion: number
+  countsRelations: boolean
+  /** Starts a backend and logs in. */
+  connect(user: string, settings: LoginSettings): BackendReply
+  /** Executes `requestBuffer[0..length)`, which ends with a Sync or a Query message. */
+  send(processId: number, length: number): BackendReply
+  /** Continues a backend that waits, or lets an idle one handle its signals. */
+  resume(processId: number): BackendReply
+  /** The backend handles the signal when it next runs. */
+  signal(processId: number, signal: 'cancel' | 'terminate'): void
+  /** Returns the backends that have been woken or signaled. It ignores their timers. */
+  listWoken(): readonly number[]
+  /** Returns the size of a relation, given the result of `pg_relation_filepath`. */
+  countPages(path: string): number
+  /**
+   * Restores the database to its initial state to simulate the replacement of a lost disk, which
+   * ends all connections. Returns false if the database cannot be restored.
+   */
+  rewind(timeUs: number): boolean
+}

@@ -1,0 +1,64 @@
+/** Reads the state of PostgreSQL from its memory, which changes nothing and costs almost nothing. */
+import type {
+  RelationCounters,
+  SessionTimeoutsMs,
+} from '../../../app/simulation/postgres/wire/cluster-interface.ts'
+import { addresses, offsets } from './pglite-internals.ts'
+import type { TrackedMemory } from './tracked-memory.ts'
+
+/** PostgreSQL sends an invalidation message for every committed change of the catalog. */
+export const readInvalidationCount = (memory: TrackedMemory): number =>
+  memory.readInt32(memory.readInt32(addresses.shmInvalBuffer) + offsets.SISeg.maxMsgNum)
+
+export const readNextTransactionId = (memory: TrackedMemory): number =>
+  memory.readInt32(
+    memory.readInt32(addresses.TransamVariables) + offsets.TransamVariablesData.nextXid,
+  )
+
+export const readTimeouts = (memory: TrackedMemory): SessionTimeoutsMs => ({
+  statement: memory.readInt32(addresses.StatementTimeout),
+  transaction: memory.readInt32(addresses.TransactionTimeout),
+  idleInTransaction: memory.readInt32(addresses.IdleInTransactionSessionTimeout),
+  idleSession: memory.readInt32(addresses.IdleSessionTimeout),
+})
+
+const relationStatisticsKind = 2
+/** System catalogs have lower OIDs. Their use depends on the caches of a backend. */
+const firstUserOid = 16_384
+
+/** Returns the statistics of relations that the current backend has not published yet. */
+export function readPendingRelationCounters(memory: TrackedMemory): RelationCounters[] {
+  const { PgStat_EntryRef, dlist_node } = offsets
+  const head = addresses.pgStatPending
+  const relations: RelationCounters[] = []
+  let node = memory.readInt32(head + dlist_node.next)
+  for (; node !== 0 && node !== head; node = memory.readInt32(node + dlist_node.next)) {
+    const entry = node - PgStat_EntryRef.pending_node
+    const kind = memory.readInt32(memory.readInt32(entry + PgStat_EntryRef.shared_entry))
+    const table = memory.readInt32(entry + PgStat_EntryRef.pending)
+    if (kind === relationStatisticsKind && memory.readInt32(table) >= firstUserOid)
+      relations.push(readTableStatus(memory, table))
+  }
+  return relations
+}
+
+function readTableStatus(memory: TrackedMemory, table: number): RelationCounters {
+  const { PgStat_TableStatus: status, PgStat_TableXactStatus: level } = offsets
+  let [inserted, changed] = [0, 0]
+  // The counts of inserted, updated, and deleted rows follow each other.
+  const addWrites = (at: number): void => {
+    inserted += memory.readInt64(at)
+    changed += memory.readInt64(at + 8) + memory.readInt64(at + 16)
+  }
+  addWrites(table + status.tuples_inserted)
+  // The open transaction and each of its savepoints have counts of their own.
+  let at = memory.readInt32(table + status.trans)
+  for (; at !== 0; at = memory.readInt32(at + level.upper)) addWrites(at + level.tuples_inserted)
+  return {
+    id: memory.readInt32(table),
+    accesses: memory.readInt64(table + status.blocks_fetched),
+    examined: memory.readInt64(table + status.tuples_returned),
+    inserted,
+    changed,
+  }
+}
