@@ -15,7 +15,6 @@ import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { createTestServerOptions } from '../fixtures/postgres-server.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
@@ -34,7 +33,6 @@ const openHost = () =>
   new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
-    servers: createTestServerOptions(out()),
   })
 
 /** The command-line arguments that identify a run. */

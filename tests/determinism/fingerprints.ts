@@ -11,7 +11,6 @@ import type { TraceRecordingSetup } from '../../app/simulation/session/run-input
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/postgres-server.ts'
 import {
   type FingerprintsByLab,
   formatGoldenRunKey,
@@ -44,14 +43,12 @@ async function computeFingerprints(request: FingerprintRequest): Promise<Fingerp
   const host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.bin'),
-    servers: createTestServerOptions(out()),
   })
   const prints: Record<string, LabFingerprints> = {}
   const inRequestedOrder = <T>(list: readonly T[]) =>
     request.backwards ? [...list].reverse() : list
   for (const id of inRequestedOrder(request.labs ?? listLabIds(patterns))) {
     const lab = readLabFiles(patterns, id)
-    if (!canRunLabOnThisMachine(lab)) continue
     const definition = loadLabDefinition(host.realm, lab)
     if (isRunProblem(definition)) throw new Error(definition.message)
     const hasDatabase = Object.values(definition.spec.services).some(({ database }) => database)

@@ -8,7 +8,6 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabCharts } from '../../workers/read-lab-charts.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { type LabSession, openLabSession } from '../labs/verification/lab-session.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -52,7 +51,6 @@ function listExercises(session: LabSession): SolvedRun[] {
 
 const labs = (readSelection('ORRERY_LABS') ?? sampleEvery(16, listLabIds(labsFolder)))
   .map((id) => readLabFiles(labsFolder, id))
-  .filter(canRunLabOnThisMachine)
 
 test.for(labs)('the solved figures of $id', { timeout: 600_000 }, async (lab) => {
   const session = await openLabSession(supervisor, lab)

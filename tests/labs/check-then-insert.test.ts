@@ -4,7 +4,6 @@ import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { resolveExerciseEdits } from '../../app/simulation/judging/exercise/exercise-folder.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
@@ -67,7 +66,7 @@ afterAll(() => supervisor.close())
 
 for (const [name, path, ...edits] of mistakes) {
   const [labId, id, variant, file] = path.split('/') as [string, string, string, string]
-  test.runIf(installedPostgresBinaries !== null)(
+  test(
     `${labId}/${id} rejects a check and an insert in ${name}`,
     { timeout: 300_000 },
     async () => {

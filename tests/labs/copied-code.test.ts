@@ -7,7 +7,6 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Fault, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
@@ -207,7 +206,7 @@ describe('repeated requests', () => {
     expect(JSON.parse(responses[3]!.body)).toMatchObject({ ready: true, missing: [] })
   })
 
-  test.skipIf(installedPostgresBinaries === null)(
+  test(
     'acid-transactions declines the duplicate of a declined transfer',
     async () => {
       const transfer = (atMs: number, id: string, from: string, to: string, amount: number) =>

@@ -4,7 +4,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -84,7 +83,7 @@ describe('oltp-and-olap', () => {
     ])
   })
 
-  test.skipIf(installedPostgresBinaries === null)('confirms overlapping retries', async () => {
+  test('confirms overlapping retries', async () => {
     const steps = `
       void db.transaction((tx) =>
         tx.query('select from customers where id = 1 for update').then(() => wait(200)))
@@ -126,7 +125,7 @@ const sendToCourses = `
   const send = (method, path, body) =>
     fetch('http://courses:3000' + path, { method, body: JSON.stringify(body) }).then((it) => it.status)`
 
-describe.skipIf(installedPostgresBinaries === null)('materialized-view', () => {
+describe('materialized-view', () => {
   const options = {
     variant: 'on-write',
     setup: sendToCourses,
@@ -238,7 +237,7 @@ describe('object-store', () => {
     expect(await runSteps('object-store', 'disk', steps)).toBe('intact')
   })
 
-  test.skipIf(installedPostgresBinaries === null)('grows a file only at its end', async () => {
+  test('grows a file only at its end', async () => {
     // An uncommitted row with the same append ID delays the first append until the rollback.
     const steps = `
       const append = (id) => request('files', 'append', { path: 'f', id, data: id })

@@ -11,7 +11,6 @@ import {
 } from '../../app/analysis/replay/replay-format.ts'
 import { isCheckViolated, type RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 import { runWithTrace } from '../support/traced-run.ts'
@@ -24,7 +23,6 @@ afterAll(() => supervisor.close())
 // A replay needs a valid lab ID, which the template gets only when it is copied.
 const labs = selectedLabIds
   .map((id) => ({ ...readLabFiles(labsFolder, id), id: id.replace(/^_/, '') }))
-  .filter(canRunLabOnThisMachine)
 
 describe.each(sampleEvery(8, labs))('$id', (lab) => {
   test('verdicts survive harmless edits', { timeout }, async () => {

@@ -6,7 +6,6 @@ import { afterAll, test } from 'vitest'
 import { getSampleSeed } from '../../scripts/test/test-plan.mjs'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { describeFingerprintChanges, formatGoldenRunKey } from '../determinism/runs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { checkChartNames } from './verification/check-figures.ts'
 import { executeGoldenRuns } from './verification/golden-runs.ts'
@@ -19,7 +18,7 @@ const records = readLabRecords()
 afterAll(closeLabSessions)
 
 for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
-  test.runIf(canRunLabOnThisMachine(lab))(
+  test(
     `${lab.id}: has its recorded fingerprints and valid charts`,
     { concurrent: true },
     ({ expect }) =>

@@ -6,7 +6,6 @@ import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import {
   closeTestRunner,
   createTestRunner,
@@ -72,7 +71,7 @@ test('skips only labs that have no database', () => {
   expect(others.flatMap((lab) => listLabDatabases(getLabSpec(lab)))).toEqual([])
 })
 
-const runnable = labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(lab))
+const runnable = labs.filter((lab) => declaresDatabase(lab))
 
 test.each(sampleEvery(6, runnable))(
   'a sweep agrees with single runs: $id',

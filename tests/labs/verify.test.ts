@@ -1,7 +1,6 @@
 /** Verifies the selected labs with all of their answers. */
 import { afterAll, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { isDeepTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { closeLabSessions } from './verification/lab-session.ts'
 import {
@@ -24,7 +23,7 @@ if (renews !== undefined && renews !== 'fingerprints') {
 }
 
 for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
-  test.runIf(canRunLabOnThisMachine(lab))(`verifies ${lab.id}`, options, async ({ expect }) => {
+  test(`verifies ${lab.id}`, options, async ({ expect }) => {
     const problems =
       renews === 'fingerprints'
         ? await renewFingerprints(lab)

@@ -7,13 +7,12 @@ import { getLabFolder } from '../../workers/content-paths.ts'
 import { readLiveSettings } from '../../workers/live/live-settings.ts'
 import { createLivePassword, startLiveRun } from '../../workers/live/start-live-run.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
-const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id)).filter(canRunLabOnThisMachine)
+const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id))
 
 function sendExample({ system, addresses }: LiveAccess): Promise<unknown> {
   const {

@@ -7,7 +7,6 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 import { record } from './record.ts'
@@ -36,7 +35,7 @@ async function stepThrough(spec: RunSpec) {
 }
 
 for (const lab of sampleEvery(6, selectedLabIds).map((id) => readLabFiles(labsFolder, id))) {
-  test.runIf(canRunLabOnThisMachine(lab))(`records the lab ${lab.id}`, async () => {
+  test(`records the lab ${lab.id}`, async () => {
     const scenario = (await supervisor.describe(lab)).lab!.scenarios[0]!.id
     await stepThrough({ lab, variant: 'pattern', scenario, seed: 1, knobs: {} })
   })

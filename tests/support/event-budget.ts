@@ -10,8 +10,6 @@ const eventsPerSecond = 330_000
 const httpEventCost = 10
 /** The relative cost of an event in a lab that uses a database. */
 const sqlEventCost = 40
-/** The relative cost of an event on a PostgreSQL server, where connections wait for each other. */
-const serverEventCost = 200
 
 /** The approximate number of runs until an answer is rejected or has used its budget. */
 const runsPerAnswer = 4
@@ -31,12 +29,10 @@ const budgetSeconds = {
 export function getTestEventBudget(
   purpose: keyof typeof budgetSeconds,
   services: Readonly<Record<string, string>>,
-  isOnServer = false,
 ): number {
   if (isDeepTestRun) return Number.POSITIVE_INFINITY
   const uses = (pattern: RegExp) => Object.values(services).some((text) => pattern.test(text))
   const eventCost = Math.max(
-    isOnServer ? serverEventCost : 1,
     uses(/\bdb\b/) ? sqlEventCost : 1,
     uses(/^import \{[^}]*\bserve\b/m) ? httpEventCost : 1,
   )
@@ -47,9 +43,8 @@ export function getTestEventBudget(
 export function getSweepSeedBudget(
   events: number,
   services: Readonly<Record<string, string>>,
-  isOnServer = false,
 ): number {
-  const affordable = Math.floor(getTestEventBudget('sweep', services, isOnServer) / events)
+  const affordable = Math.floor(getTestEventBudget('sweep', services) / events)
   return Math.min(Math.max(affordable, 1), isDeepTestRun ? 1_000 : 200)
 }
 
@@ -57,8 +52,7 @@ export function getSweepSeedBudget(
 export function getAnswerSampleSize(
   events: number,
   services: Readonly<Record<string, string>>,
-  isOnServer: boolean,
 ): number {
-  const budget = getTestEventBudget('answers', services, isOnServer)
+  const budget = getTestEventBudget('answers', services)
   return Math.min(Math.max(Math.floor(budget / (events * runsPerAnswer)), 2), 6)
 }

@@ -1,6 +1,5 @@
 /** Tests a lab beyond its scenarios. */
 import path from 'node:path'
-import { isCheckViolated, type LabFiles } from '../../../app/model/protocol/run-types.ts'
 import type { LabSpec } from '../../../app/model/sdk/orrery.d.ts'
 import { getSampleSeed } from '../../../scripts/test/test-plan.mjs'
 import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
@@ -30,13 +29,13 @@ export const checkKnobRanges: LabCheck = (session) => {
 
 /** Samples the fault runs and mutants of `orrery verify`, fewer if runs are expensive. */
 export const checkVerificationSample: LabCheck = async (session) => {
-  const { description, services, isOnServer } = session
+  const { description, services } = session
   const { events } = await session.runBaseline('pattern', description.scenarios[0]!.id)
   const seed = getSampleSeed()
   return collectProblems(['faults', 'mutants'], async (only) => {
     const isFaults = only === 'faults'
-    const size = isFaults ? maxSampledFaults : getAnswerSampleSize(events, services, isOnServer)
-    const eventBudget = getTestEventBudget(isFaults ? 'faults' : 'solution', services, isOnServer)
+    const size = isFaults ? maxSampledFaults : getAnswerSampleSize(events, services)
+    const eventBudget = getTestEventBudget(isFaults ? 'faults' : 'solution', services)
     const problems = await session.verify({ only, sample: { size, seed, eventBudget } })
     return problems.map((problem) => `${problem}\n(ORRERY_SAMPLE_SEED=${seed})`)
   })
@@ -68,48 +67,5 @@ export const checkCrashPoints: LabCheck = async (session) => {
   return collectProblems(required, (scenario) => {
     const base = session.createSpec('pattern', scenario)
     return session.sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
-  })
-}
-
-export const usesDatabase = ({ files }: LabFiles): boolean =>
-  Object.entries(files).some(
-    ([name, text]) => name.startsWith('services/') && /\bdb\.|from 'pg'/.test(text),
-  )
-
-function withConcurrentSessions({ id, files }: LabFiles): LabFiles {
-  const definition = [
-    files['lab.ts']!.replace('export default lab({', 'const definition = lab({'),
-    // A server does not report the pages that a statement accesses.
-    'const { pageMs: _pageMs, ...databaseWithoutPageCost } = definition.database ?? {}',
-    'export default lab({ ...definition, database: { ...databaseWithoutPageCost, sessions: 4 } })',
-  ].join('\n')
-  return { id, files: { ...files, 'lab.ts': definition } }
-}
-
-/**
- * Runs the reference solution on a PostgreSQL server. The embedded database executes one
- * transaction at a time, which would hide a race in code that learners copy into production.
- */
-export const checkOverlappingTransactions: LabCheck = (session) => {
-  const { description, supervisor } = session
-  const lab = withConcurrentSessions(session.lab)
-  // Concurrent sessions change latencies, so only the invariants apply.
-  const performanceChecks = new Set(
-    description.checks.filter(({ role }) => role === 'performance').map(({ name }) => name),
-  )
-  const offsets = Array.from({ length: isDeepTestRun ? 10 : 1 }, (_, offset) => offset)
-  const runs = description.scenarios
-    // The disk of a server cannot be lost.
-    .filter(({ faults = [] }) => !faults.some((fault) => 'losesDisk' in fault && fault.losesDisk))
-    .slice(0, isThoroughTestRun ? undefined : 1)
-    .flatMap(({ id, seed }) => offsets.map((offset) => ({ scenario: id, seed: seed + offset })))
-  return collectProblems(runs, async ({ scenario, seed }) => {
-    const spec = { lab, variant: 'pattern', scenario, seed, knobs: {} }
-    const { result } = await supervisor.run(spec).done
-    const where = `${scenario}, seed ${seed}`
-    if (result.error !== null) return [`${where}: ${result.error.message}`]
-    return result.checks
-      .filter((check) => isCheckViolated(check) && !performanceChecks.has(check.name))
-      .map(({ name, witness }) => `${where}: ${name}: ${witness?.because}`)
   })
 }

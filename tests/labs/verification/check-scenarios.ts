@@ -14,7 +14,7 @@ const checkCorrectVariants: LabCheck = async (session) => {
   let events = 0
   for (const { variant, scenario } of pairs)
     events += (await session.runBaseline(variant, scenario)).events
-  const seeds = getSweepSeedBudget(events, session.services, session.isOnServer)
+  const seeds = getSweepSeedBudget(events, session.services)
   return collectProblems(pairs, async ({ variant, scenario }) => {
     const { checks } = await session.runBaseline(variant, scenario)
     const failures = checks.filter((check) => !check.judged || isCheckViolated(check))

@@ -13,7 +13,6 @@ import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.t
 import { formatReproduceCommand } from '../../../workers/cli/output/verification-report.ts'
 import { sourceAnalyzer } from '../../../workers/mutation/source-analyzer.ts'
 import { readGlossary, readLabFiles } from '../../../workers/read-labs.ts'
-import { requiresPostgresServer } from '../../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../../support/build.ts'
 import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
 import { shareRuns } from './shared-runs.ts'
@@ -34,7 +33,6 @@ export class LabSession {
   readonly runner: ReturnType<typeof createCachedLessonRunner>
   /** The files of the reference solution. */
   readonly services: Readonly<Record<string, string>>
-  readonly isOnServer: boolean
 
   constructor(
     supervisor: Supervisor,
@@ -48,7 +46,6 @@ export class LabSession {
     this.solutions = solutions
     this.runner = createCachedLessonRunner(this.supervisor, lab, true)
     this.services = resolveVariantFiles(lab.files, 'pattern')!
-    this.isOnServer = requiresPostgresServer(lab)
   }
 
   /**

@@ -2,21 +2,19 @@
 
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { describeFingerprintChanges } from '../../determinism/runs.ts'
-import { installedPostgresBinaries } from '../../fixtures/postgres-server.ts'
 import { isDeepTestRun, isThoroughTestRun } from '../../support/test-scope.ts'
 import { type LabPart, listChangedParts } from './changed-parts.ts'
 import { checkChartData, checkChartNames, checkDrawings } from './check-figures.ts'
 import { checkIncidents } from './check-incidents.ts'
 import { checkContent, checkCourseNotes, checkLesson } from './check-lesson.ts'
 import { checkOverviews } from './check-overview.ts'
-import { checkRecordings } from './check-recordings.ts'
 import * as robustness from './check-robustness.ts'
 import { checkScenarios } from './check-scenarios.ts'
 import { executeGoldenRuns } from './golden-runs.ts'
 import { gradeAnswers } from './grade-answers.ts'
 import { openUsableLab } from './invalid-files.ts'
 import { readLabRecords, writeLabRecord } from './lab-records.mjs'
-import { type LabCheck, type LabSession, withLabSession, withSupervisor } from './lab-session.ts'
+import { type LabCheck, withLabSession, withSupervisor } from './lab-session.ts'
 
 export interface LabVerificationOptions {
   /** Omits the parts that have not changed since this commit. */
@@ -27,23 +25,18 @@ export interface LabVerificationOptions {
   readonly addsRejections?: boolean
 }
 
-function listCodeChecks(session: LabSession): LabCheck[] {
-  const canOverlap =
-    robustness.usesDatabase(session.lab) && !session.isOnServer && installedPostgresBinaries
-  return [
-    checkScenarios,
-    robustness.checkKnobRanges,
-    ...(canOverlap ? [robustness.checkOverlappingTransactions] : []),
-    ...(isThoroughTestRun && !isDeepTestRun ? [robustness.checkVerificationSample] : []),
-    ...(isDeepTestRun
-      ? [
-          robustness.checkComparisonsOnManySeeds,
-          robustness.checkCrashPoints,
-          robustness.checkCompleteVerification,
-        ]
-      : []),
-  ]
-}
+const codeChecks: readonly LabCheck[] = [
+  checkScenarios,
+  robustness.checkKnobRanges,
+  ...(isThoroughTestRun && !isDeepTestRun ? [robustness.checkVerificationSample] : []),
+  ...(isDeepTestRun
+    ? [
+        robustness.checkComparisonsOnManySeeds,
+        robustness.checkCrashPoints,
+        robustness.checkCompleteVerification,
+      ]
+    : []),
+]
 
 function printNewFingerprints(id: string, runs: Readonly<Record<string, string>>): void {
   const recorded = readLabRecords()[id]?.runs
@@ -115,7 +108,7 @@ export function findLabProblems(
       runs = golden.runs
       return []
     })
-    if (isDue('code')) for (const check of listCodeChecks(session)) await run(check)
+    if (isDue('code')) for (const check of codeChecks) await run(check)
 
     if (invalid.length === 0) await run(checkIncidents)
 
@@ -132,8 +125,6 @@ export function findLabProblems(
       const entries = used.map((id) => [id, rejections[id]!] as const)
       writeLabRecord(lab.id, { runs, rejections: Object.fromEntries(entries) })
     }
-    if (session.isOnServer && problems.size === 0)
-      await run(() => checkRecordings(supervisor, session, renews !== undefined))
     return [...problems]
   })
 }
