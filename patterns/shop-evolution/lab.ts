@@ -159,8 +159,8 @@ export default lab({
   // Code that you paste into a service finds these variables in process.env.
   env: { DATABASE_URL: 'postgres://localhost' },
   links: [{ from: '*', to: '*', latencyMs: 0.5 }],
-  // Each server has a pool of 10 connections. The limit is raised so that it is not the bottleneck.
-  database: { statementMs, commitMs: 0, rowMs: 0, maxConnections: 5_000 },
+  // Each server has a pool of 2 connections. The limit is raised so that it is not the bottleneck.
+  database: { statementMs, commitMs: 0, rowMs: 0, maxConnections: 250 },
   loadScale: { customers: scale },
   knobs: {
     tier: {

@@ -844,7 +844,7 @@ export interface LabSpec {
    * With 1, all statements of an instance share one session.
    *
    * `maxConnections` limits the connections of all `pg` clients to one database. The default is
-   * 100.
+   * 100, and the maximum is 250.
    */
   database?: {
     linkMs?: number

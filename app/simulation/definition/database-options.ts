@@ -3,6 +3,7 @@
 import type { Knobs, LabSpec } from '../../model/sdk/orrery.d.ts'
 import { listReadReplicaNames } from '../../model/trace/fault-target-names.ts'
 import type { DatabaseCostsUs } from '../postgres/session-types.ts'
+import { maxBackends } from '../postgres/wire/cluster-interface.ts'
 import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
 
 /** The number of connections of each instance's `db`, unless the lab sets `sessions`. */
@@ -26,8 +27,8 @@ export function findDatabaseOptionProblem({ database }: LabSpec): string | null 
   const { sessions = 1, maxConnections = 1, storageKb = 1 } = options
   if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions)
     return `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
-  if (!Number.isSafeInteger(maxConnections) || maxConnections < 1)
-    return `database.maxConnections must be a positive integer, but is ${maxConnections}.`
+  if (!Number.isSafeInteger(maxConnections) || maxConnections < 1 || maxConnections > maxBackends)
+    return `database.maxConnections must be an integer from 1 to ${maxBackends}, but is ${maxConnections}.`
   for (const name of durationOptions) {
     const { [name]: ms = 0 } = options
     if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY))

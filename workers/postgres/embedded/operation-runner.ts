@@ -33,8 +33,12 @@ export interface DatabaseOperation {
   readonly bytes: Uint8Array
 }
 
-/** A longer log is replaced with a snapshot, which limits the cost of an unexpected wait. */
-const maxLoggedOperations = 1_024
+/**
+ * A snapshot replaces the log, so that an unexpected wait has less to repeat. Its time and memory
+ * grow with the number of processes, so these lengths of the log are for each process.
+ */
+const maxLoggedOperations = 256
+const maxRepeatedOperations = 32
 /** After a statement has waited, it gets a checkpoint until it has run this often without. */
 const cautiousExecutions = 8
 const maxCautiousStatements = 256
@@ -71,12 +75,13 @@ export class OperationRunner {
 
   /** Returns null for an operation that runs no backend. It does not handle `rewind`. */
   run(operation: DatabaseOperation): BackendReply | null {
-    if (this.#log.length >= maxLoggedOperations) {
+    const { count } = this.#instance.system.processes
+    if (this.#log.length >= count * maxLoggedOperations) {
       this.#base = null
       this.#log = []
     }
     // The owner's backend never waits while it is alone.
-    const isAlone = this.#instance.system.processes.count === 1 && operation.kind !== 'connect'
+    const isAlone = count === 1 && operation.kind !== 'connect'
     if (this.#base === null && !isAlone) this.takeSnapshot()
     const reply = this.#runOptimistically(operation)
     if (this.#base !== null) this.#log.push({ operation, hasWaited: reply?.state === 'waiting' })
@@ -101,7 +106,8 @@ export class OperationRunner {
     }
     this.#snapshots.restore(this.#base!)
     for (const logged of this.#log) this.#apply(logged.operation, logged.hasWaited)
-    this.takeSnapshot()
+    if (this.#log.length > this.#instance.system.processes.count * maxRepeatedOperations)
+      this.takeSnapshot()
     if (cautious.size === maxCautiousStatements) cautious.clear()
     if (operation.kind === 'send') cautious.set(getStatementKey(operation), cautiousExecutions)
     return this.#apply(operation, true)

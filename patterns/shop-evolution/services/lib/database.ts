@@ -6,11 +6,18 @@ import { Pool, types } from 'pg'
 // every bigint column, so avoid it if IDs can exceed that limit.
 types.setTypeParser(types.builtins.INT8, Number)
 
-// These timeouts limit how long a request waits for the database.
+// Dozens of servers can share one database, so each keeps only two
+// connections instead of the default of ten.
+//
+// The timeouts limit how long a request waits for the database.
 // They do not cancel a statement, so in production, also set
 // statement_timeout and idle_in_transaction_session_timeout
 // for the database role.
-const pool = new Pool({ connectionTimeoutMillis: 2_000, query_timeout: 2_000 })
+const pool = new Pool({
+  max: 2,
+  connectionTimeoutMillis: 2_000,
+  query_timeout: 2_000,
+})
 pool.on('error', (error) => log('An idle connection failed:', error.message))
 // A client that is in use also reports errors through its query.
 pool.on('connect', (client) => client.on('error', () => {}))
