@@ -116,8 +116,9 @@ export const EventKind = {
   read: 27,
 
   /**
-   * A statement begins to wait for a lock in the database. name = SQL; payload = a phrase that names
-   * the lock and its holder; parent = the query row.
+   * A statement begins to wait for a lock, or for another holder of it. name = SQL; payload = a
+   * `LockWaitPayload`; parent = the query row; value = the query row that began the holder's
+   * transaction, the holder's latest query row if it has no transaction, or 0 if it is unknown.
    */
   block: 28,
 

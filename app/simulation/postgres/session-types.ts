@@ -114,6 +114,8 @@ export interface DatabaseJob {
   readonly isAnswered?: boolean
   /** The request that sent it, or 0 for code outside a request. */
   readonly request?: number
+  /** The trace row of its `query` event. */
+  readonly row?: number
 }
 
 /** Returns the SQL of a `begin` job. */
@@ -132,13 +134,17 @@ export function abandonDatabaseJob({ transaction }: DatabaseJob): void {
 
 /** The lock for which a statement waits. */
 export interface LockWait {
-  /** A phrase such as "a row of accounts". */
+  /** A phrase such as "a row lock in accounts". */
   readonly lock: string
   readonly isAdvisory: boolean
-  /** The sessions that hold the lock or are ahead in its queue, with their open transactions. */
+  /** Whether `holders` are only ahead in the queue for the lock. */
+  readonly isQueued: boolean
+  /** The sessions that hold a conflicting lock, with their open transactions, oldest first. */
   readonly holders: readonly {
     readonly session: DbSession
     readonly transaction: DbTransaction | null
+    /** The `query` row that began the transaction or, without one, of the latest statement. */
+    readonly row: number
   }[]
 }
 

@@ -17,7 +17,7 @@ import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
 import { DatabaseActor } from './backends/database-actor.ts'
-import { describeLockWait } from './backends/lock-waits.ts'
+import { createBlockEvent } from './backends/lock-waits.ts'
 import {
   connectionLostError,
   connectionResetError,
@@ -736,8 +736,10 @@ export class SimulatedDatabases
 
   blocked(job: PendingStatement, wait: LockWait): void {
     const { instance, nameId, row, request } = job
-    this.#sim.record(EventKind.block, instance.lane, getTargetLane(job), nameId, 0, row, request, 0)
-    this.#sim.payload(describeLockWait(wait))
+    const { value, payload } = createBlockEvent(wait)
+    const target = getTargetLane(job)
+    this.#sim.record(EventKind.block, instance.lane, target, nameId, 0, row, request, value)
+    this.#sim.payload(payload)
   }
 
   #keepWrites(job: PendingStatement): void {

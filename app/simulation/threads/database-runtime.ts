@@ -6,7 +6,7 @@
 import type { RunWarning } from '../../model/protocol/run-types.ts'
 import { EventKind, type TableDefinition, type TableRowChange } from '../../model/trace/format.ts'
 import { DatabaseActor } from '../postgres/backends/database-actor.ts'
-import { describeLockWait } from '../postgres/backends/lock-waits.ts'
+import { createBlockEvent } from '../postgres/backends/lock-waits.ts'
 import { ConnectionSlots } from '../postgres/connection-slots.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
@@ -66,6 +66,7 @@ interface RuntimeJob
   extends DatabaseJob,
     Omit<DatabaseThreadRequest, 'params' | 'transaction' | 'control' | 'sql' | 'line'> {
   readonly request: number
+  readonly row: number
   readonly client: Client
   executed: number
   tookMs: number
@@ -276,8 +277,9 @@ export class DatabaseThreadRuntime
 
   blocked({ client, nameId, row, request }: RuntimeJob, wait: LockWait): void {
     const { recorder } = this.#options
-    recorder.row(this.nowUs(), EventKind.block, client.lane, 0, nameId, 0, row, request, 0)
-    recorder.payload(describeLockWait(wait))
+    const { value, payload } = createBlockEvent(wait)
+    recorder.row(this.nowUs(), EventKind.block, client.lane, 0, nameId, 0, row, request, value)
+    recorder.payload(payload)
   }
 
   respond(job: RuntimeJob): void {

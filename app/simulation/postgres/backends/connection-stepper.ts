@@ -16,7 +16,7 @@ import { FifoQueue } from '../statement-queue.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 import type { PostgresCluster, WaitingReply } from '../wire/cluster-interface.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { describeLockWait, findLockWait } from './lock-waits.ts'
+import { findLockWait } from './lock-waits.ts'
 import type { PooledConnection } from './pooled-connection.ts'
 
 /** Work that occupies the database until it calls `done`. */
@@ -225,7 +225,10 @@ export class ConnectionStepper<J extends DatabaseJob> {
   findLockWait({ backend }: PooledConnection<J>): LockWait | null {
     const findHolder = (id: number): LockWait['holders'][number] | undefined => {
       const holder = this.#byProcessId.get(id)
-      return holder && { session: holder.session, transaction: holder.backend.transaction }
+      if (holder === undefined) return undefined
+      const { session, openingRow, latestJob } = holder
+      const { transaction } = holder.backend
+      return { session, transaction, row: transaction === null ? (latestJob.row ?? 0) : openingRow }
     }
     return this.#attempt(() => findLockWait(this.#owner, backend.processId, findHolder)) ?? null
   }
@@ -261,5 +264,6 @@ export class ConnectionStepper<J extends DatabaseJob> {
 }
 
 const isSameWait = (a: LockWait, b: LockWait): boolean =>
-  a.holders[0]?.transaction === b.holders[0]?.transaction &&
-  describeLockWait(a) === describeLockWait(b)
+  a.lock === b.lock &&
+  a.holders[0]?.session === b.holders[0]?.session &&
+  a.holders[0]?.transaction === b.holders[0]?.transaction

@@ -1,4 +1,5 @@
 /** Asks PostgreSQL what a backend waits for, and describes the answer. */
+import type { LockWaitPayload } from '../../../model/trace/lock-waits.ts'
 import type { LockWait } from '../session-types.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 
@@ -7,16 +8,27 @@ interface AwaitedLock {
   /** The relation of the lock or, for a row, the tables that the row can belong to. */
   readonly relations: readonly string[]
   readonly key: string
+  /** The process IDs of the backends that hold the lock or are ahead in its queue. */
   readonly blockers: readonly number[]
+  /** The process IDs of the backends that hold the lock. */
+  readonly holders: readonly number[]
 }
 
 /**
  * A statement that wants a locked row waits for the transaction that locked it. It usually has a
  * lock on the row's tuple meanwhile. Otherwise, the row is in a table that both sessions write.
+ * Later statements wait for that tuple lock, so the row's holder is what blocks the first in line.
  */
 const buildAwaitedLockSql = (processId: number): string => `
-with locks as materialized (select * from pg_locks), own as (select * from locks where pid = ${processId})
+with locks as materialized (
+  select *, concat_ws(' ', locktype, relation, page, tuple, virtualxid, transactionid, classid,
+    objid, objsubid) as tag from pg_locks
+), own as (select * from locks where pid = ${processId})
 select locktype as type, blockers,
+  array(select holder from locks held, unnest(case held.locktype
+      when 'tuple' then pg_blocking_pids(held.pid) else array[held.pid] end) holder
+    where held.granted and held.tag = awaited.tag and held.pid = any (blockers)
+      and holder <> ${processId}) as holders,
   case objsubid when 1 then (classid::bigint << 32 | objid::bigint)::text
     else concat('(', classid::integer, ', ', objid::integer, ')') end as key,
   array(select relname::text from pg_class where relkind <> 'i' and oid = any (coalesce(
@@ -38,7 +50,7 @@ function describeLock({ type, relations, key }: AwaitedLock): string {
     case 'relation':
       return name === null ? 'a table lock' : `a table lock on ${name}`
     case 'virtualxid':
-      return 'the end of an earlier transaction'
+      return 'a virtual transaction lock'
     default:
       return 'a lock'
   }
@@ -52,8 +64,27 @@ export function findLockWait(
 ): LockWait | null {
   const [awaited] = owner.query(buildAwaitedLockSql(processId)) as AwaitedLock[]
   if (awaited === undefined) return null
-  const holders = [...new Set(awaited.blockers)].flatMap((id) => findHolder(id) ?? [])
-  return { lock: describeLock(awaited), isAdvisory: awaited.type === 'advisory', holders }
+  const isQueued = awaited.holders.length === 0
+  const holders = [...new Set(isQueued ? awaited.blockers : awaited.holders)]
+    .flatMap((id) => findHolder(id) ?? [])
+    .sort((a, b) => a.row - b.row)
+  return { lock: describeLock(awaited), isAdvisory: awaited.type === 'advisory', isQueued, holders }
+}
+
+/** Returns the value and the payload of the `block` event that records a wait. */
+export function createBlockEvent({ lock, isAdvisory, isQueued, holders }: LockWait): {
+  readonly value: number
+  readonly payload: LockWaitPayload
+} {
+  const [first] = holders
+  const holderOutsideTransaction = isAdvisory ? 'session' : 'statement'
+  const payload: LockWaitPayload = {
+    lock,
+    holder: first?.transaction === null ? holderOutsideTransaction : 'transaction',
+    ...(holders.length > 1 && { others: holders.length - 1 }),
+    ...(isQueued && first !== undefined && { isQueued }),
+  }
+  return { value: first?.row ?? 0, payload }
 }
 
 /** Returns a phrase that starts with "waits". */

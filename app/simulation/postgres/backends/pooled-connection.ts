@@ -37,6 +37,8 @@ export class PooledConnection<J extends DatabaseJob> {
   startedUs = 0
   /** The request that opened its transaction, or 0 for code outside a request. */
   openingRequest = 0
+  /** The trace row of the statement that began its transaction. */
+  openingRow = 0
   /** The virtual time at which its transaction began. */
   openedUs = 0
   /** The job that last signaled its backend, which is the source of its notifications. */
@@ -64,5 +66,6 @@ export class PooledConnection<J extends DatabaseJob> {
     if (job.control !== 'begin') return
     this.openedUs = nowUs
     this.openingRequest = job.request ?? 0
+    this.openingRow = job.row ?? 0
   }
 }
