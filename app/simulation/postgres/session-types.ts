@@ -2,6 +2,7 @@
 
 import type { RelationAccesses } from '../../model/sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../model/trace/fault-target-names.ts'
+import type { LockIdentity } from '../../model/trace/lock-waits.ts'
 import { locateLine } from '../engine/source-locations.ts'
 import type { DriverOptions } from './driver-options.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
@@ -133,9 +134,7 @@ export function abandonDatabaseJob({ transaction }: DatabaseJob): void {
 }
 
 /** The lock for which a statement waits. */
-export interface LockWait {
-  /** A phrase such as "a row lock in accounts". */
-  readonly lock: string
+export interface LockWait extends LockIdentity {
   readonly isAdvisory: boolean
   /** Whether `holders` are only ahead in the queue for the lock. */
   readonly isQueued: boolean

@@ -265,5 +265,6 @@ export class ConnectionStepper<J extends DatabaseJob> {
 
 const isSameWait = (a: LockWait, b: LockWait): boolean =>
   a.lock === b.lock &&
+  a.name === b.name &&
   a.holders[0]?.session === b.holders[0]?.session &&
   a.holders[0]?.transaction === b.holders[0]?.transaction

@@ -1,5 +1,9 @@
 /** Asks PostgreSQL what a backend waits for, and describes the answer. */
-import type { LockWaitPayload } from '../../../model/trace/lock-waits.ts'
+import {
+  describeLock,
+  type LockIdentity,
+  type LockWaitPayload,
+} from '../../../model/trace/lock-waits.ts'
 import type { LockWait } from '../session-types.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 
@@ -39,20 +43,18 @@ select locktype as type, blockers,
   ))) as relations
 from own awaited, pg_blocking_pids(${processId}) blockers where not granted`
 
-function describeLock({ type, relations, key }: AwaitedLock): string {
-  const name = relations.length === 1 ? relations[0]! : null
+function identifyLock({ type, relations, key }: AwaitedLock): LockIdentity {
+  const table = relations.length === 1 && { name: relations[0]! }
   switch (type) {
     case 'advisory':
-      return `the advisory lock ${key}`
+      return { lock: 'advisory', name: key }
     case 'transactionid':
     case 'tuple':
-      return name === null ? 'a row lock' : `a row lock in ${name}`
+      return { lock: 'row', ...table }
     case 'relation':
-      return name === null ? 'a table lock' : `a table lock on ${name}`
-    case 'virtualxid':
-      return 'a virtual transaction lock'
+      return { lock: 'table', ...table }
     default:
-      return 'a lock'
+      return { lock: 'other', name: type }
   }
 }
 
@@ -68,11 +70,11 @@ export function findLockWait(
   const holders = [...new Set(isQueued ? awaited.blockers : awaited.holders)]
     .flatMap((id) => findHolder(id) ?? [])
     .sort((a, b) => a.row - b.row)
-  return { lock: describeLock(awaited), isAdvisory: awaited.type === 'advisory', isQueued, holders }
+  return { ...identifyLock(awaited), isAdvisory: awaited.type === 'advisory', isQueued, holders }
 }
 
 /** Returns the value and the payload of the `block` event that records a wait. */
-export function createBlockEvent({ lock, isAdvisory, isQueued, holders }: LockWait): {
+export function createBlockEvent({ lock, name, isAdvisory, isQueued, holders }: LockWait): {
   readonly value: number
   readonly payload: LockWaitPayload
 } {
@@ -80,6 +82,7 @@ export function createBlockEvent({ lock, isAdvisory, isQueued, holders }: LockWa
   const holderOutsideTransaction = isAdvisory ? 'session' : 'statement'
   const payload: LockWaitPayload = {
     lock,
+    ...(name !== undefined && { name }),
     holder: first?.transaction === null ? holderOutsideTransaction : 'transaction',
     ...(holders.length > 1 && { others: holders.length - 1 }),
     ...(isQueued && first !== undefined && { isQueued }),
@@ -88,10 +91,10 @@ export function createBlockEvent({ lock, isAdvisory, isQueued, holders }: LockWa
 }
 
 /** Returns a phrase that starts with "waits". */
-export function describeLockWait({ lock, holders }: LockWait): string {
-  const names = holders.map(({ session, transaction }) => {
+export function describeLockWait(wait: LockWait): string {
+  const names = wait.holders.map(({ session, transaction }) => {
     if (transaction === null || transaction.line === 0) return session.instance
     return `${session.instance} in the transaction opened at ${session.describeLine(transaction.line)}`
   })
-  return `waits for ${lock}, behind ${[...new Set(names)].join(' and ') || 'another session'}`
+  return `waits for ${describeLock(wait)}, behind ${[...new Set(names)].join(' and ') || 'another session'}`
 }
