@@ -43,9 +43,6 @@ extraResources:
       - '!{linux,windows,icon.*}'
   - from: docs/reference/simulation.md
     to: docs/reference/simulation.md
-  # `npm run package` creates this folder if it can download the server.
-  - from: dist/postgresql
-    to: postgresql
 electronFuses:
   runAsNode: false
   # Orrery uses no cookies, and cookie encryption would prompt the user for keychain access.
@@ -74,7 +71,6 @@ linux:
       to: orrery
   icon: icon.png
 mac:
-  # Each architecture is built on its own machine, because PostgreSQL is included.
   target: [dmg]
   # With an ad hoc signature, the hardened runtime would reject the bundled libraries.
   # `npm run package` enables it if there is a certificate.

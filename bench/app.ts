@@ -1,14 +1,9 @@
-/** Measures how long a learner waits for a figure in the desktop app. */
-import os from 'node:os'
-import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { readMachineInfo } from '../app/simulation/supervisor/machine-info.ts'
-import { findMachinePostgres } from '../workers/postgres/server/managed-installation.ts'
 import { followLink, launchOnStartPage, timeNextFigure, withDesktopApp } from './desktop-app.ts'
 import { median } from './statistics.ts'
 import type { Sample } from './suites.ts'
 
-/** The labs whose first runs take longest. The last one needs a PostgreSQL server. */
+/** The labs whose first runs take longest. */
 const slowLabs = ['indexing', 'cqrs', 'ambassador', 'acid-transactions']
 const typicalLab = 'load-balancer'
 /** A pause between actions, in which a learner would be reading. */
@@ -49,11 +44,7 @@ export function measure(): Promise<Sample> {
     const open = await timeOpening(typicalLab)
     const slider = await timeSlider(page)
     const times: number[] = []
-    for (const lab of hasServer() ? slowLabs : slowLabs.slice(0, -1))
-      times.push(await timeOpening(lab))
+    for (const lab of slowLabs) times.push(await timeOpening(lab))
     return { open, slider, 'open-slowest': Math.max(...times) }
   })
 }
-
-const hasServer = () =>
-  findMachinePostgres(readMachineInfo(process.env, path.delimiter, os.tmpdir())) !== null

@@ -21,7 +21,6 @@ async function timeRecordings(): Promise<Sample> {
       const lab = readLabFiles('patterns', id)
       const scenario = (await supervisor.describe(lab)).lab!.scenarios[0]!.id
       const spec = { lab, variant: 'pattern', scenario, seed: 1, knobs: {}, history: true }
-      if ((await supervisor.run(spec).done).result.error?.remedy) continue
       const trace = new TraceReader()
       const startMs = performance.now()
       const done = await supervisor.run(spec, (report) => {

@@ -48,7 +48,6 @@ export async function executeCommandLine(
     terminal,
     supervisor,
     folder: host.patternsFolder,
-    bundledPostgres: host.bundledPostgres,
     setActiveJob: (work) => {
       current.work = work
     },
@@ -156,9 +155,6 @@ function reportError(terminal: Terminal, error: unknown): number {
  * would claim that the checks passed.
  */
 function getStreamErrorExitCode(error: NodeJS.ErrnoException, args: readonly string[]): number {
-  const reportsVerdict =
-    args[0] === 'verify' ||
-    args.includes('--fail-on-violation') ||
-    args.includes('--require-race-tests')
+  const reportsVerdict = args[0] === 'verify' || args.includes('--fail-on-violation')
   return error.code === 'EPIPE' && !reportsVerdict ? 0 : 1
 }

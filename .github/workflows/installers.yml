@@ -31,7 +31,6 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - uses: mamba-org/setup-micromamba@v3
       - run: npm ci
       - name: Permit Chromium's sandbox
         if: runner.os == 'Linux'
@@ -68,10 +67,6 @@ jobs:
         if: ${{ !cancelled() && steps.package.outcome == 'success' }}
         shell: bash
         run: |
-          # The app must use its own PostgreSQL, so the copy that it was made from is removed.
-          rm -rf ~/.cache/orrery-programs ~/Library/Caches/orrery-programs ~/AppData/Local/orrery-programs
-          rm -rf dist/postgresql
-          export ORRERY_SYSTEM_POSTGRES=0
           if [ "$RUNNER_OS" = Linux ]; then
             sudo apt-get update
             sudo apt-get install -y ./dist/orrery_*.deb xdotool

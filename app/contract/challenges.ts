@@ -94,7 +94,6 @@ const requirement = createTitledObjectSchema('Requirement', {
   reason: z.string().optional(),
   moment: moment.optional(),
   lab: labIdSchema.optional(),
-  remedy: z.string().optional(),
 })
 export type DesignRequirement = z.infer<typeof requirement>
 
@@ -109,8 +108,6 @@ export const designResultSchema = createTitledObjectSchema('DesignResult', {
   passed: z.boolean(),
   /** False if a requirement was not evaluated. */
   complete: z.boolean(),
-  /** Present if the design passed without its race tests. Earlier releases did not store it. */
-  provisional: z.boolean().optional(),
   bill: z.number().nullable(),
   requirements: z.array(requirement).readonly(),
   bottleneck: z.string().nullable(),

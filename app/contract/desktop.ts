@@ -132,8 +132,8 @@ export const desktopMethods = {
   },
   readRuntimeLicenses: {
     params: noParams,
-    result: z.object({ electron: licensesSchema, postgresql: licensesSchema }),
-    says: 'Returns the licenses of Electron with Chromium and of the bundled PostgreSQL server. A list is empty if the installation lacks its files.',
+    result: z.object({ electron: licensesSchema }),
+    says: 'Returns the licenses of Electron with Chromium. The list is empty if the installation lacks their files.',
   },
   confirmSaved: {
     params: noParams,

@@ -25,7 +25,7 @@ const result = createTitledObjectSchema('ExerciseResult', {
   revision: revisionSchema.optional(),
   at: z.iso.datetime(),
   solved: z.boolean(),
-  /** Present if the answer passed without its race tests. */
+  /** Releases up to 0.9.0 stored this if the answer passed without its race tests. */
   provisional: z.boolean().optional(),
   /** The number of seeds on which the exercise's main run was graded. */
   seeds: z.int().nonnegative(),

@@ -125,11 +125,9 @@ export const studyMethods = {
     params: z.strictObject({}),
     result: z.object({
       missed: z.array(z.object({ lab: z.string(), question: z.string(), correct: z.string() })),
-      provisionalLabs: z.array(z.string()),
-      provisionalStages: z.array(z.object({ challenge: z.string(), stage: z.int() })),
       rehearsals: z.array(rehearsalSummary),
     }),
-    says: 'Returns the predictions that the user got wrong, the passes that had no race tests, and the interviews that started from an empty board.',
+    says: 'Returns the predictions that the user got wrong and the interviews that started from an empty board.',
   },
   reviewMaterial: {
     params: z.strictObject({ labs: z.array(labIdSchema).max(1_000) }),

@@ -9,14 +9,13 @@ import { takeGrantedPath } from '../notebooks/granted-paths.ts'
 import { setNativeTheme, zoomPage } from './appearance.ts'
 import { createMenuBar, showContextMenus } from './menus.ts'
 import { OpenDialog } from './open-dialog.ts'
-import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
+import { readElectronLicenses } from './runtime-licenses.ts'
 import { SaveDialogs } from './save-dialogs.ts'
 import { saveBeforeClosing } from './shutdown.ts'
 
 interface DesktopPaths {
   readonly dataFolder: string
   readonly log: string
-  readonly postgres: string | undefined
 }
 
 async function openInSystem(target: string): Promise<void> {
@@ -69,7 +68,6 @@ export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths
     },
     readRuntimeLicenses: async () => ({
       electron: await readElectronLicenses([path.dirname(process.execPath), process.resourcesPath]),
-      postgresql: await readPostgresLicenses(paths.postgres),
     }),
     confirmSaved: () => {
       confirmSaved()

@@ -111,10 +111,9 @@ async function connectBackend(
     descriptionsFile: paths.descriptions,
     contentIndexFile: paths.contentIndex,
     recordedRunsFolder: paths.recordedRuns,
-    fork: createUtilityProcessFactory(paths.labProcess, paths.postgres),
-    bundledPostgres: paths.postgres,
+    fork: createUtilityProcessFactory(paths.labProcess),
     commitFile: paths.commit,
-    desktop: createDesktopHandlers(window, { dataFolder, log: log.path, postgres: paths.postgres }),
+    desktop: createDesktopHandlers(window, { dataFolder, log: log.path }),
   })
   setNativeTheme(orrery.theme())
   matchBackgroundToTheme(window)

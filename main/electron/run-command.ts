@@ -32,9 +32,8 @@ async function execute(args: readonly string[], entryFolder: string): Promise<vo
   const program = pathToFileURL(path.join(path.dirname(paths.labProcess), 'cli.js')).href
   const { runCommandLine }: { runCommandLine: RunCommandLine } = await import(program)
   const code = await runCommandLine(args, {
-    fork: createUtilityProcessFactory(paths.labProcess, paths.postgres, 'cold'),
+    fork: createUtilityProcessFactory(paths.labProcess, 'cold'),
     patternsFolder: paths.patterns,
-    bundledPostgres: paths.postgres,
     exit: (earlyCode) => app.exit(earlyCode),
   })
   // Unlike Node.js, Electron does not wait until a slow reader has received all output.

@@ -1,8 +1,8 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { createSuiteFolder } from '../../tests/support/temporary-files.ts'
-import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
+import { readElectronLicenses } from './runtime-licenses.ts'
 
 const folder = createSuiteFolder('orrery-runtime-licenses-')
 
@@ -16,14 +16,5 @@ test("reads Electron's license and converts Chromium's credits to text", async (
   expect(await readElectronLicenses([folder])).toEqual([
     { name: 'Electron', text: 'MIT' },
     { name: 'zlib', text: '"as is"\n<a>' },
-  ])
-})
-
-test('reads the licenses of a bundled server if there is one', async () => {
-  expect(await readPostgresLicenses(folder)).toEqual([])
-  mkdirSync(path.join(folder, 'licenses', 'icu'), { recursive: true })
-  writeFileSync(path.join(folder, 'licenses', 'icu', 'LICENSE'), 'Unicode')
-  expect(await readPostgresLicenses(folder)).toEqual([
-    { name: path.join('icu', 'LICENSE'), text: 'Unicode' },
   ])
 })

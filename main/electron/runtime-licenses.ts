@@ -1,6 +1,6 @@
-/** Reads the license files that come with Electron and with the bundled PostgreSQL server. */
+/** Reads the license files that come with Electron. */
 import { existsSync } from 'node:fs'
-import { readdir, readFile } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { LicenseText } from '../../app/contract/desktop.ts'
 
@@ -35,20 +35,4 @@ function parseChromiumCredits(html: string): LicenseText[] {
     name: decode(name),
     text: decode(text),
   }))
-}
-
-export async function readPostgresLicenses(server: string | undefined): Promise<LicenseText[]> {
-  if (server === undefined) return []
-  const folder = path.join(server, 'licenses')
-  if (!existsSync(folder)) return []
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true })
-  const files = entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name))
-  return Promise.all(
-    files.sort().map(async (file) => ({
-      name: path.relative(folder, file),
-      text: await readFile(file, 'utf8'),
-    })),
-  )
 }

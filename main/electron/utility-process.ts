@@ -70,11 +70,10 @@ function killChild(child: UtilityProcess): void {
  */
 export function createUtilityProcessFactory(
   program: string,
-  bundledPostgres?: string,
   startMode: 'warm' | 'cold' = 'warm',
 ): () => LabProcess {
   return () => {
-    const machine = formatMachineInfoArg(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
+    const machine = formatMachineInfoArg(process.env, path.delimiter, os.tmpdir())
     const child = utilityProcess.fork(
       program,
       startMode === 'cold' ? ['--cold', machine] : [machine],

@@ -3,7 +3,6 @@ import type { StudyCard, studyMethods } from '../../app/contract/study.ts'
 import { getStudyCardKey } from '../../app/progress/study/spaced-repetition.ts'
 import { isCardRunOutdated } from '../labs/card-runs.ts'
 import type { LabService, LabServiceOptions } from '../labs/lab-service.ts'
-import { listProvisionalLabs, listProvisionalStages } from '../labs/provisional-passes.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 
 /** Relates a custom card to the current lab. The stored card does not change. */
@@ -16,8 +15,8 @@ async function resolveCard({ study, workspaces }: LabService, card: StudyCard): 
 
 export const createStudyHandlers = (
   labService: LabService,
-  { cards, reviews, results, challenges, interviews }: StudyStore,
-  { catalogue, files }: LabServiceOptions,
+  { cards, reviews, interviews }: StudyStore,
+  { files }: LabServiceOptions,
 ): Pick<ApiHandlers, keyof typeof studyMethods> => ({
   study: async () => ({
     cards: [
@@ -29,14 +28,6 @@ export const createStudyHandlers = (
   studyResults: async () => ({
     // An answer that is still being saved must count.
     missed: await labService.runSerially(() => labService.study.listMissedPredictions()),
-    provisionalLabs: listProvisionalLabs(
-      results.all().filter(({ lab, exercise }) => files.progress.solved(lab).includes(exercise)),
-    ),
-    provisionalStages: catalogue.challenges.list().flatMap(({ id: challenge, spec }) => {
-      const progress = challenges.read(challenge)
-      const all = [...progress.results, ...(progress.boardResults ?? [])]
-      return listProvisionalStages(all, spec.stages.length).map((stage) => ({ challenge, stage }))
-    }),
     rehearsals: interviews.all().flatMap((record) => {
       const { challenge, firstStage: stage, startedAt, isFinished, submissions } = record
       const isPresented = submissions.length > 0

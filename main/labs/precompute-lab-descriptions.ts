@@ -31,7 +31,7 @@ await catalogue.flush()
 const demo = catalogue.shipped(demoLab)
 const spec = demo && { lab: demo.files, ...demoRun, history: true }
 if (spec && readRecordedRun(paths.recordedRuns, spec) === null)
-  await recordRun(supervisor, paths.recordedRuns, spec, null)
+  await recordRun(supervisor, paths.recordedRuns, spec)
 supervisor.close()
 // User files are private, but this file must be readable by users other than the installer.
 chmodSync(paths.descriptions, 0o644)

@@ -12,20 +12,15 @@ import { createLabProcessForker, systemClock } from '../../workers/fork-lab-proc
 import { resolveInstallPaths } from '../storage/paths.ts'
 import { LabRepository } from './lab-repository.ts'
 import { listReadingRuns } from './list-reading-runs.ts'
-import { findServerVersion, getRecordedRunName, recordRun } from './recorded-runs.ts'
+import { getRecordedRunName, recordRun } from './recorded-runs.ts'
 
 const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
 const folder = paths.recordedRuns
-const startSupervisor = (env: NodeJS.ProcessEnv) =>
-  createSupervisor({
-    fork: createLabProcessForker(paths.labProcess, 'cold', env),
-    clock: systemClock,
-    spares: 0,
-  })
-const supervisor = startSupervisor(process.env)
-// A run that succeeds without a PostgreSQL server is valid on every computer.
-const withoutServer = startSupervisor({ ORRERY_POSTGRES: folder })
-const serverVersion = findServerVersion()
+const supervisor = createSupervisor({
+  fork: createLabProcessForker(paths.labProcess, 'cold'),
+  clock: systemClock,
+  spares: 0,
+})
 const catalogue = new LabRepository(paths.patterns, paths.descriptions, (lab) =>
   supervisor.describe(lab),
 )
@@ -38,9 +33,7 @@ async function record(spec: RunSpec, queries: readonly string[] = []): Promise<v
   if (seen.has(name)) return
   seen.add(name)
   if (outdated.delete(name)) return
-  const isRecorded = await recordRun(withoutServer, folder, spec, null, queries)
-  if (!isRecorded && serverVersion !== null)
-    await recordRun(supervisor, folder, spec, serverVersion, queries)
+  await recordRun(supervisor, folder, spec, queries)
 }
 
 for (const lab of (await catalogue.listLabs()).labs) {
@@ -53,4 +46,3 @@ for (const lab of (await catalogue.listLabs()).labs) {
 }
 for (const name of outdated) rmSync(path.join(folder, name), { recursive: true, force: true })
 supervisor.close()
-withoutServer.close()

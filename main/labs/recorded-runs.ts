@@ -5,7 +5,6 @@
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
@@ -13,9 +12,7 @@ import { stringifyLosslessJson } from '../../app/analysis/formats/lossless-json.
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
-import { readMachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
 import type { RecordedRun, Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { findMachinePostgres } from '../../workers/postgres/server/managed-installation.ts'
 import { hashLabCode } from './hash-lab-code.ts'
 
 /** Every setting is part of the name, unless it has the same effect as its absence. */
@@ -27,46 +24,18 @@ export function getRecordedRunName({ lab, ...settings }: RunSpec): string {
   return `${createHash('sha256').update(inputs).digest('hex')}.bin`
 }
 
-interface StoredRun extends RecordedRun {
-  /** The version of the PostgreSQL server that the run used, or null if it needs none. */
-  readonly serverVersion: string | null
-}
-
-export function findServerVersion(bundledPostgres?: string): string | null {
-  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
-  return findMachinePostgres(machine)?.version ?? null
-}
-
-function readStoredRun(folder: string, spec: RunSpec): StoredRun | null {
+/** Returns null if the run was not recorded or its file is damaged. */
+export function readRecordedRun(folder: string, spec: RunSpec): RecordedRun | null {
+  const file = path.join(folder, getRecordedRunName(spec))
   try {
-    return deserialize(gunzipSync(readFileSync(path.join(folder, getRecordedRunName(spec)))))
+    return copyArrays(deserialize(gunzipSync(readFileSync(file))))
   } catch {
     return null
   }
 }
 
-/**
- * Returns null if the run was not recorded, its file is damaged, or this computer's server would
- * give another result. Without a server, the recording is the only way to see the run.
- */
-export function readRecordedRun(
-  folder: string,
-  spec: RunSpec,
-  bundledPostgres?: string,
-): RecordedRun | null {
-  const stored = readStoredRun(folder, spec)
-  if (stored === null) return null
-  const { serverVersion } = stored
-  if (
-    serverVersion !== null &&
-    serverVersion !== (findServerVersion(bundledPostgres) ?? serverVersion)
-  )
-    return null
-  return copyArrays(stored)
-}
-
 /** The arrays are views of the whole file, which Electron would send with each of them. */
-export function copyArrays({ trace, done, ...run }: RecordedRun): RecordedRun {
+function copyArrays({ trace, done, ...run }: RecordedRun): RecordedRun {
   return {
     ...run,
     trace: trace.map((part) => ({
@@ -79,7 +48,7 @@ export function copyArrays({ trace, done, ...run }: RecordedRun): RecordedRun {
 }
 
 /** Executes a run and its queries. Returns null if the run has an error. */
-export async function captureRun(
+async function captureRun(
   supervisor: Supervisor,
   spec: RunSpec,
   queries: readonly string[],
@@ -97,19 +66,17 @@ export async function captureRun(
   return { trace, done, answers }
 }
 
-/** Executes a run and stores it. Returns false and stores nothing if the run has an error. */
+/** Executes a run and stores it. It stores nothing if the run has an error. */
 export async function recordRun(
   supervisor: Supervisor,
   folder: string,
   spec: RunSpec,
-  serverVersion: string | null,
   queries: readonly string[] = [],
-): Promise<boolean> {
+): Promise<void> {
   const run = await captureRun(supervisor, spec, queries)
-  if (run === null) return false
+  if (run === null) return
   const file = path.join(folder, getRecordedRunName(spec))
   mkdirSync(folder, { recursive: true })
-  writeFileSync(`${file}.tmp`, gzipSync(serialize({ ...run, serverVersion } satisfies StoredRun)))
+  writeFileSync(`${file}.tmp`, gzipSync(serialize(run)))
   renameSync(`${file}.tmp`, file)
-  return true
 }

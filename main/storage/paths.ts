@@ -17,8 +17,6 @@ export interface InstallPaths {
   readonly recordedRuns: string
   /** The file that names the commit from which the app was built. */
   readonly commit: string
-  /** The PostgreSQL server that an installer includes. */
-  readonly postgres?: string
 }
 
 /**
@@ -37,6 +35,5 @@ export function resolveInstallPaths(entryFolder: string, resources?: string): In
     descriptions: path.join(entryFolder, 'descriptions.json'),
     recordedRuns: path.join(entryFolder, 'runs'),
     commit: path.join(out, 'main', 'commit.txt'),
-    ...(resources === undefined ? {} : { postgres: path.join(resources, 'postgresql') }),
   }
 }

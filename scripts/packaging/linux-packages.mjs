@@ -41,7 +41,7 @@ const renamedLibraries = [
   'libgtk-3-0',
 ]
 
-/** Electron links to the libraries, and the script that stops a PostgreSQL server needs `ps`. */
+/** Electron links to the libraries, and `orrery serve` needs `ps`. */
 const dependencies = [
   ...renamedLibraries.map((name) => `${name}t64 | ${name}`),
   ...['libc6 (>= 2.28)', 'libcairo2', 'libdbus-1-3', 'libexpat1', 'libgbm1', 'libgcc-s1'],

@@ -1,13 +1,11 @@
 /**
  * `npm run package` writes the npm package, the installers for this system, and a release page
- * with their checksums to `dist/`. Building an installer downloads electron-builder, Electron,
- * and, if a conda package manager exists, PostgreSQL.
+ * with their checksums to `dist/`. Building an installer downloads electron-builder and Electron.
  */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { exitWithUsageError, parseCommandLine, root } from '../test/test-steps.mjs'
-import { bundlePostgres } from './bundle-postgres.mjs'
 import { linuxPackageBuilders } from './linux-packages.mjs'
 import { getUnpackedProgram } from './unpacked-app.mjs'
 import { writeReleasePage } from './write-release-page.mjs'
@@ -28,12 +26,6 @@ const allFormats = ['npm', ...installerFormats]
 const requestedFormats = values.format ?? (values.dir ? [] : allFormats)
 /** @type {Readonly<Record<string, readonly string[]>>} */
 const requiredPrograms = { deb: ['dpkg-deb'], 'tar.gz': ['tar', 'gzip'] }
-
-const withoutPostgresNotice = `The app is built without a PostgreSQL server, because micromamba, mamba, and conda are not in PATH.
-Until its user installs a server, labs with overlapping transactions, such as the ACID lab, cannot
-run, and exercises and challenges are not tested for races. The app shows how to install one.
-To include the server, install micromamba (https://mamba.readthedocs.io), and package again.
-`
 
 function requireValidArguments() {
   if (positionals.length > 0)
@@ -87,23 +79,6 @@ function run(program, args, cwd = root) {
   if (status !== 0) throw new Error(`${program} ${args[0]} failed. See the errors above.`)
 }
 
-/** Writes the server to `dist/postgresql`. Returns false if no package manager can download it. */
-function preparePostgres() {
-  const target = path.join(dist, 'postgresql')
-  rmSync(target, { recursive: true, force: true })
-  run('node', ['scripts/build.mjs', '--quiet', 'workers'])
-  const args = ['out/workers/cli.js', 'postgres', 'install', '--json']
-  // Only a server from conda-forge works in another folder.
-  const env = { ...process.env, ORRERY_SYSTEM_POSTGRES: '0' }
-  process.stdout.write('Preparing the PostgreSQL server …\n')
-  const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' })
-  const { status, folder, detail = stderr } = JSON.parse(stdout || '{}')
-  if (status === 'unavailable') return false
-  if (!folder) throw new Error(`PostgreSQL could not be downloaded from conda-forge.\n${detail}`)
-  bundlePostgres(path.resolve(folder, isWindows ? '../..' : '..'), target)
-  return true
-}
-
 /** Installs electron-builder, unless it was installed from the current lock file. */
 function installBuilder() {
   const lock = path.join(packaging, 'package-lock.json')
@@ -137,14 +112,10 @@ const formats = requestedFormats.filter(canBuildFormat)
 const needsApp = values.dir || formats.some((format) => format !== 'npm')
 mkdirSync(dist, { recursive: true })
 try {
-  const notice = needsApp && !preparePostgres() ? withoutPostgresNotice : ''
-  process.stderr.write(notice)
   if (needsApp) installBuilder()
   // `npm pack` runs the `prepack` script, which rebuilds stale output and records the first runs.
   if (formats.includes('npm')) run('npm', ['pack', '--loglevel=warn', '--pack-destination', 'dist'])
   if (needsApp) buildApp(electronOptions)
-  // The output of the build has hidden the first notice.
-  process.stderr.write(notice)
 } catch (error) {
   process.stderr.write(`Packaging failed: ${error instanceof Error ? error.message : error}\n`)
   process.exitCode = 1

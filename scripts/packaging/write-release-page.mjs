@@ -56,7 +56,7 @@ ${description}
 | File | Platform | Size |
 |---|---|---|
 ${rows.join('')}
-After installation, Orrery needs no account or network connection. If an installer was built without PostgreSQL, the app shows how to add it.
+After installation, Orrery needs no account or network connection.
 If an installer is not signed, your system asks you to confirm that you trust it.
 
 The Linux packages have been tested only on Debian 12 (x64). If your system restricts user namespaces, as Ubuntu 23.10 and later do, use

@@ -66,16 +66,16 @@ test('starts a design that fails with an explanation, and never overwrites an ed
   expect(readFileSync(path.join(root, 'new design/api.ts'), 'utf8')).toContain('almost')
 })
 
-test('shows the isolation trial as not evaluated without a server, and ignores comments', () => {
+test('gives a full verdict without a server, and ignores comments', () => {
   run('reference', 'url-shortener', 'reference')
   const { status, verdict } = submit('reference', '--fail-on-violation')
-  expect(status).toBe(4)
-  expect(verdict).toMatchObject({ passed: true, complete: false, bill: 50 })
+  expect(status).toBe(0)
+  expect(verdict).toMatchObject({ passed: true, complete: true, bill: 50 })
   expect(verdict).not.toHaveProperty('error')
   const requirements = verdict.requirements as { id: string; trial: string; measured: number }[]
-  expect(requirements.filter(({ trial }) => trial === 'isolation')).toMatchObject([
-    { status: 'not-evaluated', remedy: 'install-postgres' },
-  ])
+  expect(requirements.find(({ trial }) => trial === 'isolation')).toMatchObject({
+    status: 'passed',
+  })
   expect(requirements.find(({ id }) => id === 'latency')).toMatchObject({ limit: 300, unit: 'ms' })
 
   edit('reference/api.ts', "handle('shorten'", "// A comment.\nhandle('shorten'")

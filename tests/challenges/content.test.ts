@@ -86,11 +86,12 @@ test.each([
   { stage: 4, runs: 8 },
 ])('plans $runs runs for stage $stage of the bank', async ({ stage, runs }) => {
   const challenge = readChallenges(folder).find(({ id }) => id === 'bank')!
-  const skipped = { result: { error: { remedy: 'install-postgres' } } } as RunDoneReport
+  const result = { checks: [], remarks: [], error: { code: 'stopped', message: 'Stopped.' } }
+  const stopped = { result } as unknown as RunDoneReport
   const totals = new Set<number>()
   await judgeDesign(
     { challenge, files: getStartingDesign(challenge), stage },
-    { run: async () => skipped, onProgress: ({ total }) => totals.add(total) },
+    { run: async () => stopped, onProgress: ({ total }) => totals.add(total) },
   )
   expect([...totals]).toEqual([runs])
 })

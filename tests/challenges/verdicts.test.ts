@@ -60,14 +60,8 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
     test(`${name} ${outcome} stage ${stage}`, { timeout: 300_000 }, async (context) => {
       const { expect } = context
       const verdict = await judge(challenge, item, isSubmitted(item) ? undefined : 1)
-      const lacksServer = verdict.requirements.some(({ remedy }) => remedy === 'install-postgres')
-      if (lacksServer && verdict.passed) {
-        expect(verdict.complete).toBe(false)
-        if (fails !== undefined) context.skip('This design fails only on a PostgreSQL server.')
-      } else {
-        const outcomes = listOutcomes(verdict)
-        expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
-      }
+      const outcomes = listOutcomes(verdict)
+      expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
       // A wrong board can overfill a cache, but any other warning is a defect of the generator.
       const warnings = verdict.warnings?.filter(({ message }) => !fails || !/evicted/.test(message))
       if (name === `stage-${stage}` || item.board) expect(warnings ?? []).toEqual([])

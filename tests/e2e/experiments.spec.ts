@@ -33,7 +33,7 @@ function listExperiments() {
       const files = { ...resolveVariantFiles(lab.files, variant), ...located.code }
       const address = formatCourseUrlHash({ ...place, section: note.id })
       const solution = located.start && files[located.start.file]!
-      return canRunLabOnThisMachine(lab) ? { address, title: note.title, solution } : []
+      return { address, title: note.title, solution }
     })
 }
 

@@ -54,17 +54,16 @@ test('leads along the path and resumes each lab, also after an import', async ({
     await expect(region('Today').getByRole('link')).toHaveText([/^Estimation/])
   })
 
-  await test.step('every page labels a provisional pass', async () => {
+  await test.step('a provisional pass of an earlier release counts as done', async () => {
     await button(/Build it on one database/).press('Enter')
-    await expect(link(/\(provisional\)/)).toHaveText([/Idempotency/, /URL shortener/])
     expect(await findAxeViolations(page)).toEqual([])
     await showPage('Design')
     await expect(page.locator('li', { hasText: 'URL shortener' }).last()).toContainText(
-      'In progress (provisional)',
+      'In progress',
     )
     expect(await findAxeViolations(page)).toEqual([])
     await showPage('Labs')
-    await expect(link('Idempotency Practiced (provisional)')).toBeVisible()
+    await expect(link('Idempotency Practiced')).toBeVisible()
   })
 
   await test.step('a lesson resumes, and the active tab returns to the same place', async () => {

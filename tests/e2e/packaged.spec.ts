@@ -104,7 +104,7 @@ function defineWindowTest(): void {
       await expect(block).toContainText('Cleo')
     })
 
-    await test.step('run the ACID lab on the bundled server', async () => {
+    await test.step('run the ACID lab', async () => {
       await panes.open('acid-transactions')
       await panes.variant('pattern')
       await panes.run()

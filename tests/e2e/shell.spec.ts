@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ApiTransport } from '../../app/contract/client.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { readLabRecords } from '../labs/verification/lab-records.mjs'
 import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { packagedApp } from './electron.ts'
@@ -40,16 +39,12 @@ test('opens a replay file in the window of the running instance', async ({ orrer
   expect(await first.stop(), first.output).toBe(process.platform === 'win32' ? null : 0)
 })
 
-test('reproduces the golden fingerprints on the embedded database and on a server', async ({
-  orrery,
-}) => {
+test('reproduces the golden fingerprints', async ({ orrery }) => {
   const isPackaged = packagedApp !== undefined
   const { page } = await orrery.launch()
   await page.getByRole('main').waitFor()
-  const hasServer = isPackaged || installedPostgresBinaries !== null
   for (const lab of ['transactional-outbox', 'acid-transactions'] as const) {
-    if (lab === 'acid-transactions' && !hasServer) continue
-    // Only a release tests all runs, because each variant starts another server.
+    // Only a release tests all runs, because they take long.
     for (const [key, expected] of Object.entries(readLabRecords()[lab]!.runs).slice(
       0,
       isPackaged ? 99 : 1,

@@ -4,7 +4,6 @@ import { afterAll, expect, test } from 'vitest'
 import { findSymptomRow } from '../../app/analysis/story/find-symptom-row.ts'
 import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { installedPostgresBinaries, requiresPostgresServer } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runWithTrace } from '../support/traced-run.ts'
@@ -35,9 +34,8 @@ test('every shipped incident has an expected symptom', () => {
   expect(symptoms).toHaveLength(count)
 })
 
-test.for(symptoms)('%s/%s opens on "%s"', async ([labId, id, expected, second], { skip }) => {
+test.for(symptoms)('%s/%s opens on "%s"', async ([labId, id, expected, second]) => {
   const lab = readLabFiles(patterns, labId)
-  skip(requiresPostgresServer(lab) && installedPostgresBinaries === null)
   const description = (await supervisor.describe(lab)).lab!
   const exercise = description.exercises.find((candidate) => candidate.id === id)!
   const { variant, scenario, check } = exercise

@@ -1,14 +1,14 @@
-/** Tests that sweeps, verification, and grading find the races that the embedded database hides. */
+/** Tests that sweeps, verification, and grading find the races that the timing of a run hides. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
 import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
+import { getExerciseStatus } from '../../workers/cli/grade/grade-status.ts'
 import { formatPassedRaceKey } from '../../workers/simulation/grading-runs.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
@@ -72,7 +72,6 @@ beforeAll(() => {
 afterAll(() => {
   supervisor.close()
 })
-afterEach(() => vi.unstubAllEnvs())
 
 const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
 const createSpec = (scenario: string, code = racy) => {
@@ -86,11 +85,10 @@ const grade = async (exercise: string, code: string) =>
   (await supervisor.grade({ lab, exercise, seeds: 1, code: { 'wallet.ts': code } }).done).verdict
 const overlap = { kind: 'overlap', target: 'database/wallet' } as const
 
-test('a sweep reports each warning and uncaught error once, with its number of runs', async () => {
+test('a sweep reports an uncaught error once, with its number of runs', async () => {
   const code = `${locked}\nsetTimeout(() => { throw new Error('Oops') }, 3000)`
   const { warnings } = await sweep('refund', code, { seeds: 2 })
   expect(warnings?.map(({ line, runs, message }) => [line, runs, message])).toEqual([
-    [8, 2, expect.stringMatching(/^1 write here waited .* database: \{ sessions: 4 \}/)],
     [9, 2, expect.stringContaining('Oops')],
   ])
 })
@@ -127,7 +125,7 @@ test('a misplaced option and an invalid overlap fault are explained', async () =
   ])
 })
 
-describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
+describe('race tests', () => {
   test.each([
     ['together', overlap],
     ['refund', overlap],
@@ -183,32 +181,34 @@ describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
   })
 })
 
-test('without a server, the results say that races were not tested', { tags: 'slow' }, async () => {
-  vi.stubEnv('ORRERY_POSTGRES', path.join(cwd, 'missing'))
-  const notice = /Races between transactions were not tested.*postgres\s+install/s
-  const command = 'sweep ./wallet --seeds 1 --fail-on-violation'
-  expect(await orrery(command)).toMatchObject({ code: 0, out: expect.stringMatching(notice) })
+test('race tests that do not finish give no verdict', { tags: 'slow' }, async () => {
+  // Only a held commit makes the transaction take this long.
+  const flooding = `${locked.replace("'deposit', () => db", "'deposit', () => measure(db").replace('}))', '})))')}
+async function measure(transaction) {
+  const startMs = Date.now()
+  await transaction
+  if (Date.now() - startMs > 200) for (;;) await sleep(0)
+}`
+  const notice = /race tests did not finish/
   const inconclusive = { code: 4, error: expect.stringMatching(notice) }
-  expect(await orrery(`${command} --require-race-tests`)).toMatchObject(inconclusive)
-  const verify = 'verify ./wallet --only faults --scenario close --sample 1 --json'
-  const { parts } = JSON.parse((await orrery(verify)).out)
-  expect(parts.find(({ id }: { id: string }) => id === 'faults').notTried[0]).toMatch(notice)
-  const graded = await orrery('exercise ./wallet lock --code ./wallet/services --json')
-  expect(graded.out).toMatch(/"solved":true.*"reason":"no-server"/s)
-  const strict = await orrery(
-    'exercise ./wallet lock --code ./wallet/services --require-race-tests',
-  )
-  expect(strict).toMatchObject({
-    ...inconclusive,
-    out: expect.stringContaining('solved (provisional)'),
+  const verdict = await grade('lock', flooding)
+  expect(verdict).toMatchObject({ solved: false, failed: null })
+  expect(getExerciseStatus(verdict)).toEqual({
+    status: 'ungraded',
+    reason: expect.stringMatching(notice),
   })
+  mkdirSync(path.join(cwd, 'flooding'))
+  writeFileSync(path.join(cwd, 'flooding/wallet.ts'), flooding)
+  const options = '--code flooding --fail-on-violation'
+  const graded = await orrery(`exercise ./wallet lock --seeds 1 ${options}`)
+  expect(graded).toMatchObject({ ...inconclusive, out: expect.stringContaining('no verdict') })
+  const swept = await orrery(`sweep ./wallet --scenario close --seeds 1 ${options}`)
+  expect(swept).toMatchObject(inconclusive)
 })
 
-test('without a server, the pass of a design is provisional', { tags: 'slow' }, async () => {
-  vi.stubEnv('ORRERY_POSTGRES', '')
-  vi.stubEnv('ORRERY_SYSTEM_POSTGRES', '0')
-  vi.stubEnv('XDG_CACHE_HOME', cwd)
-  await orrery('challenge reference ticket-sale design')
-  const submitted = await orrery('challenge submit ticket-sale design --require-race-tests')
-  expect(submitted).toMatchObject({ code: 4, out: expect.stringContaining('provisional') })
+test('--require-race-tests is an error that says what to do', async () => {
+  expect(await orrery('sweep ./wallet --require-race-tests')).toMatchObject({
+    code: 2,
+    error: expect.stringContaining('Remove the option.'),
+  })
 })

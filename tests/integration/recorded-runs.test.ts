@@ -7,12 +7,7 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
 import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { PreparedRuns } from '../../main/labs/prepared-runs.ts'
-import {
-  findServerVersion,
-  getRecordedRunName,
-  readRecordedRun,
-  recordRun,
-} from '../../main/labs/recorded-runs.ts'
+import { getRecordedRunName, readRecordedRun, recordRun } from '../../main/labs/recorded-runs.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -34,7 +29,7 @@ const findRecordedRun = (requested: RunSpec) => readRecordedRun(folder, requeste
 const recorded = createSupervisor({ fork, clock: systemClock, spares: 0, findRecordedRun })
 
 beforeAll(async () => {
-  await recordRun(live, folder, spec, null)
+  await recordRun(live, folder, spec)
 }, 60_000)
 afterAll(() => {
   live.close()
@@ -80,11 +75,10 @@ test.each<[string, Partial<RunSpec>]>([
   expect(findRecordedRun({ ...spec, ...change })).toBeNull()
 })
 
-test('ignores a run from another version of PostgreSQL, and a damaged file', async () => {
+test('ignores a damaged file', async () => {
   const other = { ...spec, seed: 3 }
-  expect(await recordRun(live, folder, other, '9.6')).toBe(true)
-  // Without a server, the recording is used.
-  expect(findRecordedRun(other) === null).toBe(findServerVersion() !== null)
+  await recordRun(live, folder, other)
+  expect(findRecordedRun(other)).not.toBeNull()
   writeFileSync(path.join(folder, getRecordedRunName(other)), 'damaged')
   expect(findRecordedRun(other)).toBeNull()
 })
@@ -92,7 +86,7 @@ test('ignores a run from another version of PostgreSQL, and a damaged file', asy
 test('the numbers of a recorded run need no process', async () => {
   const other = { ...spec, seed: 4 }
   const question = { service: null, at: null, rows: 9, sql: 'select count(*) from events' }
-  await recordRun(live, folder, other, null, [question.sql])
+  await recordRun(live, folder, other, [question.sql])
   const fork = () => expect.unreachable()
   const offline = createSupervisor({ fork, clock: systemClock, spares: 0, findRecordedRun })
   const { rows } = await offline.query(offline.run(other).id, other, question)

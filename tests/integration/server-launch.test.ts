@@ -10,8 +10,8 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { SocketConnection } from '../../workers/postgres/server/connection.ts'
 import {
   launchPostgresServer,
   type PostgresLaunchOptions,
@@ -38,10 +38,15 @@ describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
       ...options,
     })
     try {
-      const connection = await SocketConnection.open(server.address, postgresSuperuserName)
-      const [value] = await connection.query(sql)
-      connection.close()
-      return value
+      const client = new pg.Client({
+        ...server.address,
+        user: postgresSuperuserName,
+        database: 'postgres',
+      })
+      await client.connect()
+      const { rows } = await client.query<string[]>({ text: sql, rowMode: 'array' })
+      await client.end()
+      return rows[0]?.[0]
     } finally {
       await server.stop()
     }
@@ -90,7 +95,7 @@ describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
   })
 
   test('the server starts when the cache cannot be created', async () => {
-    expect(await query('select 1', { cache: template('manifest.txt', 'cache') })).toBe('1')
+    expect(await query("select '1'", { cache: template('manifest.txt', 'cache') })).toBe('1')
   })
 
   /** Returns an installation whose programs run a shell script before the real ones. */
@@ -106,7 +111,7 @@ describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
     return { programs: { ...installedPostgresBinaries!, folder }, cache: null }
   }
 
-  test.skipIf(process.platform === 'win32')('the server runs with LC_ALL=C', async () => {
+  test('the server runs with LC_ALL=C', async () => {
     // PostgreSQL removes LC_ALL from its own environment, so a wrapper records what it receives.
     const options = wrapPrograms('echo "$name $LC_ALL" >> "$folder/log"')
     await query('select 1', options)
@@ -128,12 +133,9 @@ describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
     },
   )
 
-  test.skipIf(process.platform === 'win32')(
-    'a failure of initdb states only its cause',
-    async () => {
-      await expect(query('', wrapPrograms('echo "The disk is full." >&2; exit 1'))).rejects.toThrow(
-        /^PostgreSQL could not create its data directory: The disk is full$/,
-      )
-    },
-  )
+  test('a failure of initdb states only its cause', async () => {
+    await expect(query('', wrapPrograms('echo "The disk is full." >&2; exit 1'))).rejects.toThrow(
+      /^PostgreSQL could not create its data directory: The disk is full$/,
+    )
+  })
 })

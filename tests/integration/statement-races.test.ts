@@ -3,7 +3,6 @@ import { afterAll, describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
 interface Options {
@@ -64,7 +63,7 @@ const late = { gapMs: 2500 }
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
-describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
+describe('race tests', () => {
   test.each<[string, string[], string, Options?]>([
     ['WHERE NOT EXISTS', ['duplicate'], query(insertIfAbsent)],
     ['WHERE NOT EXISTS through pg', ['duplicate'], query(insertIfAbsent, 'pool'), late],

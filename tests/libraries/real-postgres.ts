@@ -1,5 +1,4 @@
 import os from 'node:os'
-import path from 'node:path'
 import type pg from 'pg'
 import {
   launchPostgresServer,
@@ -14,10 +13,7 @@ export async function startRealPostgres(): Promise<{
 }> {
   const options = { temporary: os.tmpdir(), cache: null }
   const server = await launchPostgresServer({ programs: installedPostgresBinaries!, ...options })
-  const { to, password } = server.address
-  const address =
-    'path' in to ? { host: path.dirname(to.path), port: 5_432 } : { host: to.host, port: to.port }
-  const config = { ...address, password, user: postgresSuperuserName, database: 'postgres' }
+  const config = { ...server.address, user: postgresSuperuserName, database: 'postgres' }
   return { config, stop: () => server.stop() }
 }
 

@@ -98,13 +98,13 @@ test.for(cases)('%s', { timeout }, async ([, example, changes, expected]) => {
   if (finding) expect(findings[0]!.kind).toBe(finding)
 })
 
-test('a read before a claim never holds just because transactions run in turn', {
+test('a read before a claim is found by the race tests', {
   timeout,
 }, async () => {
   const board = changeStep(readExample(library, 'file-sync'), 's2', { readsFirst: true })
   const { promises } = await testBoard(board, ['races', 'overlaps'])
-  const { status, remedy } = promises.find(({ id }) => id === 's2-winner')!
-  expect(status).toBe(remedy === 'install-postgres' ? 'untested' : 'broken')
+  const { status } = promises.find(({ id }) => id === 's2-winner')!
+  expect(status).toBe('broken')
 })
 
 test('a limit that allows the TTL holds, and a promise can be turned off', {

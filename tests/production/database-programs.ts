@@ -22,8 +22,6 @@ const consumer = (handle: string): string => `${orders}
 
 const findOrder =
   "outcomes.push((await pool.query('select from orders where id = $1', [id])).rowCount)"
-const earlyRead = /transaction that began at line 6 of api\.ts.* wrote to orders/
-const timeout = /statement at line \d+ of api\.ts.* timeout of 1500 ms/
 
 const slowReport = (check: string): string => `import pg from 'pg'
   const reports = new pg.Pool(), health = new pg.Pool()
@@ -34,8 +32,8 @@ const slowReport = (check: string): string => `import pg from 'pg'
     return report.then(() => result)
   }`
 
-/** On the embedded database, a statement of each of these programs waits for another connection. */
-export const waitingPrograms: readonly ProductionProgram[] = [
+/** The result of each of these programs is wrong if its connections run one at a time. */
+export const overlappingPrograms: readonly ProductionProgram[] = [
   {
     title: 'a job is published before its row commits',
     services: {
@@ -46,7 +44,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
         }).then(() => delay(500, outcomes))`,
     },
     result: [0],
-    warning: earlyRead,
   },
   {
     title: 'a job is published before its transaction begins',
@@ -56,7 +53,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
           .then(() => delay(500, outcomes))`,
     },
     result: [0],
-    warning: earlyRead,
   },
   {
     title: 'a consumer reads an uncommitted update in its own transaction',
@@ -72,7 +68,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
         }).then(() => delay(500, outcomes))`,
     },
     result: ['new'],
-    warning: earlyRead,
   },
   {
     title: 'a consumer refers to a row that has not committed',
@@ -85,7 +80,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
         }).then(() => delay(500, outcomes))`,
     },
     result: ['23503'],
-    warning: earlyRead,
   },
   {
     title: 'a worker polls a Redis list that names an uncommitted row',
@@ -100,7 +94,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
         }).then(() => delay(500, outcomes))`,
     },
     result: [0],
-    warning: earlyRead,
   },
   {
     title: 'a transaction waits for a query on another connection',
@@ -113,19 +106,16 @@ export const waitingPrograms: readonly ProductionProgram[] = [
         }).then(() => outcomes)`,
     },
     result: [0],
-    warning: /line 6 of api\.ts.* It failed for that reason/,
   },
   {
     title: 'a slow query delays a health check with query_timeout',
     services: { api: slowReport("health.query({ text: 'select 1', query_timeout: 1500 })") },
     result: 'healthy',
-    warning: timeout,
   },
   {
     title: 'a slow query delays a health check that races with a timer',
     services: { api: slowReport("Promise.race([health.query('select 1'), delay(1500, 'late')])") },
     result: 'healthy',
-    warning: timeout,
   },
   {
     title: 'a slow query delays a health check over HTTP',
@@ -145,7 +135,6 @@ export const waitingPrograms: readonly ProductionProgram[] = [
       }`,
     },
     result: 200,
-    warning: /statement at line \d+ of web\.ts.* timeout of 1500 ms/,
   },
 ]
 

@@ -18,7 +18,7 @@ import {
   startExistingServers,
 } from '../servers/existing-servers.ts'
 import { currentNode } from '../support/current-node.ts'
-import { databasePrograms, waitingPrograms } from './database-programs.ts'
+import { databasePrograms, overlappingPrograms } from './database-programs.ts'
 import { eventLoopPrograms } from './event-loop-programs.ts'
 import { httpPrograms } from './http-programs.ts'
 import { usesPackage } from './program-types.ts'
@@ -26,7 +26,7 @@ import { runOnNode } from './run-on-node.ts'
 import { streamPrograms } from './stream-programs.ts'
 
 const programs = [
-  ...waitingPrograms,
+  ...overlappingPrograms,
   ...databasePrograms,
   ...eventLoopPrograms,
   ...streamPrograms,

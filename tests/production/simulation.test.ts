@@ -1,10 +1,9 @@
 /** Each program has the result that `real-servers.test.ts` confirms, or the run warns. */
 import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { databasePrograms, waitingPrograms } from './database-programs.ts'
+import { databasePrograms, overlappingPrograms } from './database-programs.ts'
 import { eventLoopPrograms } from './event-loop-programs.ts'
 import { httpPrograms } from './http-programs.ts'
 import { createSpec } from './program-spec.ts'
@@ -20,7 +19,7 @@ async function simulate(spec: RunSpec) {
 }
 
 const programs = [
-  ...waitingPrograms,
+  ...overlappingPrograms,
   ...databasePrograms,
   ...eventLoopPrograms,
   ...streamPrograms,
@@ -35,18 +34,6 @@ test.each(programs)('$title', async (program) => {
   else expect({ value, warnings }).toEqual({ value: program.result, warnings: [] })
   if (program.keepsResult) expect(value).toEqual(program.result)
 })
-
-test.skipIf(!installedPostgresBinaries).each(waitingPrograms)(
-  'the offered overlap gives the real result: $title',
-  async (program) => {
-    const spec = createSpec(program)
-    const embedded = await simulate(spec)
-    expect(embedded.value).not.toEqual(program.result)
-    const faults = [{ kind: 'overlap', target: embedded.run.remarks[0]!.overlapTarget! } as const]
-    const { run, value } = await simulate({ ...spec, faults })
-    expect([value, run.remarks]).toEqual([program.result, []])
-  },
-)
 
 const idle = { title: '', result: null, services: { api: 'const run = () => 1' } }
 

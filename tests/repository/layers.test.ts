@@ -111,7 +111,6 @@ const layers: readonly Layer[] = [
       'workers/read-pairing-index.ts',
       'workers/retry-rename.ts',
       'workers/starters.ts',
-      'workers/postgres/server/managed-installation.ts',
       'workers/servers/list-missing-programs.ts',
     ],
     packages: ['node:', 'electron', 'ws', 'zod'],

@@ -35,7 +35,7 @@ export async function startExistingPostgres() {
   const { temporary } = machine
   const options = { temporary, cache: findCacheFolder(machine) }
   const postgres = await launchPostgresServer({ ...options, programs: installedPostgresBinaries! })
-  const host = path.dirname((postgres.address.to as { path: string }).path)
+  const { host } = postgres.address
   const formatPostgresUrl = (login: string) =>
     `postgres://${login}@localhost:5432/postgres?${new URLSearchParams({ host })}`
   const admin = new pg.Client(formatPostgresUrl('orrery'))

@@ -17,7 +17,6 @@ import { isCheckViolated, type RunProblem } from '../../app/model/protocol/run-t
 import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
 import type { LabDefinition } from '../../app/simulation/definition/lab-definition.ts'
 import { wouldExitNode } from '../../app/simulation/engine/service-error-collector.ts'
-import { describeOmittedRaces } from '../../app/simulation/judging/exercise/describe-omitted-races.ts'
 import type { DefaultFault } from '../../app/simulation/judging/exercise/draw-default-faults.ts'
 import { compareFailedRequests } from '../../app/simulation/judging/exercise/failed-requests.ts'
 import {
@@ -280,7 +279,10 @@ class Grader {
       if (result !== passed) break
     }
     if (runner.stopping) throw new GradingInterrupted(stoppedProblem)
-    this.#races = describeOmittedRaces(tester.summary, this.#exercise, this.#spec.lab)
+    this.#races = tester.summary
+    const { untested } = tester.summary
+    if (result === passed && untested !== null)
+      throw new GradingInterrupted({ code: 'limit', message: untested.message })
     return result
   }
 
@@ -301,7 +303,7 @@ class Grader {
       this.#waivedRaces.push(failed)
       return passed
     }
-    // Race tests depend on the computer, so they are listed as a trial only if they fail.
+    // Race tests depend on the answer, so they are listed as a trial only if they fail.
     this.#log.plan([raceTrialName])
     this.#log.enter(raceTrialName, true)
     return { failed, error: null }

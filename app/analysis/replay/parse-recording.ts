@@ -102,7 +102,6 @@ const warning = z.object({
   line: count,
   service: text,
   isLimit: marker,
-  isUnrepeatable: marker,
 })
 
 const historyRow = z.object({

@@ -43,6 +43,7 @@ const replayFileSchema = z.strictObject({
   shipped: digest(16),
   libraries: z.record(packageName, libraryVersion).optional(),
   fingerprint: digest(64),
+  /** Releases up to 0.9.0 wrote this key on Windows. It has no effect. */
   unrepeatable: z.literal(true).optional(),
   events: z.int().nonnegative(),
   model: z.looseObject({}).optional(),

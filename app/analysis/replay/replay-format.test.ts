@@ -239,8 +239,9 @@ test('stores added modules and detects a change to a shipped module', () => {
   expect(labHasChanged(replay, withModule('changed'))).toBe(true)
 })
 
-test('records that a run is not exactly repeatable', () => {
-  const remarks = [{ message: '', file: '', line: 1, service: '', isUnrepeatable: true }] as const
-  const replay = createReplay(spec, { ...outcome, remarks }) as Replay
-  expect(read(serializeReplay(replay))).toMatchObject({ unrepeatable: true })
+test('opens a file that an earlier release marked as not exactly repeatable', () => {
+  const text = serializeReplay(createReplay(spec, outcome) as Replay)
+  expect(read(JSON.stringify({ ...JSON.parse(text), unrepeatable: true }))).toMatchObject(
+    read(text) as Replay,
+  )
 })

@@ -61,14 +61,3 @@ test('does not treat a truncated trace as a run that ended early', () => {
     'diverged at event 51',
   )
 })
-
-test('reports no divergence if either run is not exactly repeatable', () => {
-  const expected = { fingerprint: 'b', events: 9, batches }
-  const remarks = [{ message: '', file: '', line: 1, service: '', isUnrepeatable: true }] as const
-  const text = 'replayed: not exactly repeatable'
-  expect(describeVerdict(expected, null, makeActual({ remarks }))).toBe(text)
-  expect(describeVerdict({ ...expected, unrepeatable: true }, null, makeActual())).toBe(text)
-  expect(describeVerdict(expected, null, makeActual({ remarks, fingerprint: 'b' }))).toBe(
-    'replayed: identical',
-  )
-})

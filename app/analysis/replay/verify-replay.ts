@@ -2,7 +2,7 @@
  * Determines whether a replayed run is identical to the recording and, if not, where it diverges.
  */
 
-import { isRunUnrepeatable, type RunWarning } from '../../model/protocol/run-types.ts'
+import type { RunWarning } from '../../model/protocol/run-types.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import type { TraceRowField } from '../compare/divergence.ts'
 import { findFirstDivergence } from '../compare/divergence.ts'
@@ -13,8 +13,6 @@ const fingerprintBatchRows = 1024
 
 export type ReplayVerdict =
   | { readonly kind: 'identical' }
-  /** The runs differ, which proves nothing, because one of them is not exactly repeatable. */
-  | { readonly kind: 'unrepeatable' }
   /** The replay is of a live run that never ended, so it has no fingerprint to compare. */
   | { readonly kind: 'unfinished' }
   | {
@@ -41,13 +39,12 @@ export interface ReplayActualRun {
 
 /** Compares a run with its replay. `expected` contains the rows recorded in the replay. */
 export function computeReplayVerdict(
-  replay: Pick<Replay, 'fingerprint' | 'events' | 'batches' | 'unrepeatable'>,
+  replay: Pick<Replay, 'fingerprint' | 'events' | 'batches'>,
   expected: TraceReader | null,
   actual: ReplayActualRun,
 ): ReplayVerdict {
   if (replay.fingerprint === actual.fingerprint) return { kind: 'identical' }
   if (replay.fingerprint === missingFingerprint) return { kind: 'unfinished' }
-  if (replay.unrepeatable || isRunUnrepeatable(actual)) return { kind: 'unrepeatable' }
   const divergence = expected === null ? null : findFirstDivergence(expected, actual.trace)
   // The end of a truncated trace does not mean that the run ended.
   const isTruncated = divergence?.ended === 'b' && actual.trace.count < actual.events
@@ -77,7 +74,6 @@ export function formatReplayVerdict(
   formatNumber: (value: number) => string,
 ): string {
   if (verdict.kind === 'identical') return 'replayed: identical'
-  if (verdict.kind === 'unrepeatable') return 'replayed: not exactly repeatable'
   if (verdict.kind === 'unfinished') return 'replayed: not compared'
   const { event, until } = verdict
   if (event === until) return `diverged at event ${formatNumber(event)}`

@@ -55,7 +55,7 @@ export async function createProject(
       if (report.type === 'trace') trace.append(report)
     },
   ).done
-  if (result.error && !result.error.remedy && startupProblems.includes(result.error.code))
+  if (result.error && startupProblems.includes(result.error.code))
     return refuse(toObstacles(result.error))
   const {
     lab: description,

@@ -66,7 +66,7 @@ export interface JudgingHost {
 type VerdictSubject = Pick<JudgingRequest, 'challenge' | 'stage'>
 
 interface JudgedRun extends DesignRun, PlannedRun {
-  readonly status: 'passed' | 'failed' | 'aborted' | 'no-server'
+  readonly status: 'passed' | 'failed' | 'aborted'
   /** Why the run was aborted. */
   readonly problem: RunProblem | null
 }
@@ -177,8 +177,6 @@ function judgeRun(
   parts: readonly TracePart[],
 ): Pick<JudgedRun, 'status' | 'problem' | 'report'> {
   const { error } = full.result
-  if (error?.remedy === 'install-postgres')
-    return { status: 'no-server', problem: error, report: full }
   // Held commits slow a design down, so a race test judges no objective and no time limit.
   const checks = full.result.checks.filter(
     ({ id = '', measurement }) => !faults || !(measurement || objectiveIds.includes(id)),
@@ -196,7 +194,7 @@ function judgeRun(
 
 type Findings = Omit<
   DesignVerdict,
-  'challenge' | 'stage' | 'passed' | 'complete' | 'provisional' | 'platformVersion'
+  'challenge' | 'stage' | 'passed' | 'complete' | 'platformVersion'
 >
 
 /** Lists the trials in the order of the brief, whatever the order of their runs. */
@@ -217,12 +215,7 @@ function collectFindings(
       (run) => run.scenario.trial === trial && (!run.faults || run === failed),
     )
     const last = own.at(-1)
-    if (last?.status === 'no-server') {
-      const reason =
-        'This requirement needs a PostgreSQL server, because the built-in database runs one transaction at a time. To set one up, run `orrery postgres install`.'
-      const requirement = createUnevaluatedRequirement(spec, trial, reason)
-      requirements.push({ ...requirement, remedy: 'install-postgres' })
-    } else if (last === undefined || last.status === 'aborted') {
+    if (last === undefined || last.status === 'aborted') {
       const reason = error ? 'The design did not run to the end.' : 'Another scenario failed first.'
       requirements.push(createUnevaluatedRequirement(spec, trial, reason))
     } else {
@@ -231,9 +224,8 @@ function collectFindings(
       requirements.push(...listTrialRequirements(spec, trial, results, bottleneck, overload))
     }
   }
-  const executed = runs.filter(({ status }) => status !== 'no-server')
-  const warnings = listWarnings(executed)
-  const results = executed.flatMap(({ problem, report }) => (problem ? [] : report.result))
+  const warnings = listWarnings(runs)
+  const results = runs.flatMap(({ problem, report }) => (problem ? [] : report.result))
   const omitted = results.reduce(
     (sum, { metrics }) => sum + (metrics['users.omittedProbes']?.count ?? 0),
     0,
@@ -248,7 +240,7 @@ function collectFindings(
     ...(cause && { cause }),
     usage,
     ...(warnings.length > 0 && { warnings }),
-    runs: executed.length,
+    runs: runs.length,
     ...(error && { error }),
   }
 }
@@ -314,7 +306,6 @@ function createVerdict({ challenge, stage }: VerdictSubject, findings: Findings)
     stage,
     passed,
     complete,
-    ...(passed && !complete && { provisional: true }),
     ...findings,
     platformVersion: challengePlatform.version,
   }

@@ -29,8 +29,6 @@ export interface RequirementResult {
   readonly moment?: RunMoment
   /** The ID of the lab that teaches the remedy for a failure. */
   readonly lab?: string
-  /** An action that the app can offer, so that the requirement can be evaluated. */
-  readonly remedy?: RunProblem['remedy']
 }
 
 export interface PromiseResult {
@@ -87,10 +85,8 @@ export interface DesignVerdict {
   readonly stage: number
   /** True if the design ran and no requirement failed. */
   readonly passed: boolean
-  /** False if a requirement was not evaluated, even if the design passed. */
+  /** False if a requirement was not evaluated. */
   readonly complete: boolean
-  /** Present if the design passed without its race tests. */
-  readonly provisional?: true
   /** Null if `system.ts` is invalid. */
   readonly bill: number | null
   readonly requirements: readonly RequirementResult[]

@@ -24,7 +24,7 @@ function findCause({
 }
 
 /** Returns the failed requirement that the history is about, or else the earliest one. */
-export function findFirstFailure<Item extends Omit<RequirementResult, 'remedy'>>(result: {
+export function findFirstFailure<Item extends RequirementResult>(result: {
   readonly requirements: readonly Item[]
   readonly failure?: Pick<DesignFailure, 'requirement'> | undefined
 }): Item | undefined {
@@ -34,7 +34,7 @@ export function findFirstFailure<Item extends Omit<RequirementResult, 'remedy'>>
 }
 
 /** Lists the failed requirements, each with the lab for its cause. */
-export function listViolations<Item extends Omit<RequirementResult, 'remedy'>>(result: {
+export function listViolations<Item extends RequirementResult>(result: {
   readonly requirements: readonly Item[]
   readonly failure?: DesignFailure | undefined
 }): Item[] {

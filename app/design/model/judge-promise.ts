@@ -158,12 +158,10 @@ export function findGap(
   { id }: ModelPromise,
   outcomes: readonly Outcome[],
   probes: number,
-): Pick<TestedPromise, 'reason' | 'remedy'> | undefined {
+): Pick<TestedPromise, 'reason'> | undefined {
   const writes = spec.promises!.filter((item) => item.id === id).map(({ write }) => write)
   for (const { trial, verdict } of outcomes) {
     if (!trial.probedWrites?.some((write) => writes.includes(write))) continue
-    const skipped = verdict.requirements.find(({ remedy }) => remedy)
-    if (skipped) return { reason: skipped.reason!, remedy: skipped.remedy }
     if (verdict.omittedProbes)
       return {
         reason: 'The operation has more effects than one scenario can crash. Use fewer parts.',

@@ -1,4 +1,5 @@
 /** The result of testing a system of the learner's own, as plain data. */
+
 import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { DesignFiles } from '../challenge/challenge-library.ts'
 import type { DesignVerdict, PromiseResult, RunMoment } from '../challenge/verdict-types.ts'
@@ -26,8 +27,6 @@ export interface TestedPromise extends PromiseResult {
   /** The promise as an English sentence. */
   readonly name: string
   readonly breach?: Breach
-  /** An action that the app can offer, so that the promise can be tested. */
-  readonly remedy?: RunProblem['remedy']
 }
 
 export interface ModelTestResult {

@@ -31,7 +31,7 @@ const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'car
  * copy of the lab does not have them.
  */
 export const isCatalogFile = (path: string): boolean =>
-  /^(?:(?:exercises\/[\w-]+\/)?charts\.json|live\.json|record\.json|recordings\.br|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(
+  /^(?:(?:exercises\/[\w-]+\/)?charts\.json|live\.json|record\.json|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(
     path,
   )
 

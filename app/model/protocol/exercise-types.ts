@@ -185,14 +185,18 @@ export interface ExerciseVerdict {
    * solution does not pass them either. Absent if there are none.
    */
   readonly waived?: readonly FailedExerciseRun[]
-  /** An exercise counts as solved even if `races.untested` is set, but the user must be told. */
+  /** An exercise is not solved if `races.untested` is set. */
   readonly races?: RaceTestSummary
   /**
    * The reason why grading did not finish: the code changes a read-only file, does not compile, or
-   * hangs, or the user stopped it.
+   * hangs, a race test was aborted, or the user stopped it.
    */
   readonly error: RunProblem | null
 }
+
+/** Returns whether an answer has no verdict only because its race tests did not finish. */
+export const isInconclusive = ({ failed, races }: ExerciseVerdict): boolean =>
+  failed === null && Boolean(races?.untested)
 
 /** The final report of a grading job. */
 export interface GradingDoneReport {

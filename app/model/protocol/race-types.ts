@@ -1,4 +1,4 @@
-/** The types of the race tests, which repeat runs on a server with overlapping transactions. */
+/** The types of the race tests, which repeat runs with commits that are held open. */
 import type { CommitHold, Fault } from '../sdk/orrery.d.ts'
 
 /** The longest time for which a race test delays a commit that it selects by time. */
@@ -21,7 +21,7 @@ export interface CommitConflict {
   readonly handlers?: string
 }
 
-/** Evidence that the transactions of an embedded database would overlap on a server. */
+/** Evidence that the transactions of a database would overlap if its commits took longer. */
 export interface TransactionOverlap {
   readonly database: string
   /** A number that grows with the number of statements that could have overlapped. */
@@ -49,11 +49,11 @@ export interface RaceTest {
   readonly settings: RaceRunSettings
 }
 
-/** A run on the embedded database that is worth repeating on a server. */
+/** A run that is worth repeating with held commits. */
 export interface RaceCandidate extends RaceTest {
   /** The names of the databases in which transactions could have overlapped. */
   readonly databases: readonly string[]
-  /** The sums over these databases. The score is 0 if a server cannot repeat the run. */
+  /** The sums over these databases. The score is 0 if the run cannot be repeated. */
   readonly score: number
   readonly statements: number
   readonly endMs: number
@@ -82,15 +82,9 @@ export interface FailedRaceRun {
 export interface RaceTestSummary {
   /** The number of runs with overlapping transactions that finished. */
   readonly runs: number
-  /** Null unless a planned run did not finish. */
+  /** Null unless a planned run did not finish, which makes the result inconclusive. */
   readonly untested: {
-    readonly reason: 'no-server' | 'aborted'
     /** Complete sentences that say what was not tested and why. */
     readonly message: string
-    /** Set if the exercise does not depend on concurrent transactions, so a pass is final. */
-    readonly isOptional?: true
   } | null
 }
-
-export const isPassProvisional = (races: RaceTestSummary | undefined): boolean =>
-  Boolean(races?.untested && !races.untested.isOptional)

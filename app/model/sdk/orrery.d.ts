@@ -2407,9 +2407,8 @@ export interface Exercise {
    */
   hidesLocation?: boolean
   /**
-   * Whether some wrong answer fails only if transactions overlap. Without a PostgreSQL server, a
-   * pass is then provisional. The default is true if a requirement names the trial `races`, or if
-   * the lab is read from a path.
+   * Whether some wrong answer fails only if transactions overlap. The trials of an outside program
+   * then delay commits, because its runs cannot be repeated as race tests.
    */
   needsRaceTests?: boolean
   /**

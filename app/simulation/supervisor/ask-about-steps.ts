@@ -1,9 +1,4 @@
-import {
-  isRealTimeHost,
-  isRunUnrepeatable,
-  type RunResult,
-  type RunSpec,
-} from '../../model/protocol/run-types.ts'
+import { isRealTimeHost, type RunResult, type RunSpec } from '../../model/protocol/run-types.ts'
 import type { StepAnswer, StepQuestion, StepRefusal } from '../../model/protocol/step-recording.ts'
 import type { Supervisor } from './supervisor.ts'
 
@@ -43,8 +38,6 @@ export async function askAboutSteps(
   return refuse(
     'different',
     'The run took a different course while its lines were recorded, so the values would be wrong. ' +
-      (isRunUnrepeatable(original)
-        ? 'On Windows, transactions that wait for a lock can resume in another order.'
-        : 'This happens if the code depends on the source text of a function or on the depth of the stack.'),
+      'This happens if the code depends on the source text of a function or on the depth of the stack.',
   )
 }

@@ -6,8 +6,6 @@ export interface CommandLineHost {
   readonly fork: () => LabProcess
   /** The folder that contains the shipped labs. */
   readonly patternsFolder: string
-  /** The PostgreSQL server that an installer includes. */
-  readonly bundledPostgres?: string | undefined
   /** Ends the program before the command has finished. Under Electron, this function returns. */
   readonly exit: (code: number) => void
 }

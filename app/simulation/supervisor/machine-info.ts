@@ -7,8 +7,6 @@
 export interface MachineInfo {
   /** The PostgreSQL directory from `ORRERY_POSTGRES`, or an empty string. */
   readonly postgres: string
-  /** The directory of the server that an installer includes. */
-  readonly bundledPostgres?: string | undefined
   /** Set by `ORRERY_SYSTEM_POSTGRES=0`, which simulates a computer without PostgreSQL. */
   readonly ignoresSystemPostgres?: boolean
   /** The RabbitMQ directory from `ORRERY_RABBITMQ`, if it is set. */
@@ -30,13 +28,12 @@ export function readMachineInfo(
   env: Readonly<Record<string, string | undefined>>,
   separator: string,
   temporary: string,
-  bundledPostgres?: string,
 ): MachineInfo {
   const { ORRERY_POSTGRES = '', PATH = '', XDG_CACHE_HOME, LOCALAPPDATA, HOME: home } = env
   const cache = XDG_CACHE_HOME || LOCALAPPDATA
   const folders = PATH.split(separator).filter((folder) => folder !== '')
   const ignoresSystemPostgres = env.ORRERY_SYSTEM_POSTGRES === '0'
-  const servers = { postgres: ORRERY_POSTGRES, bundledPostgres, ignoresSystemPostgres }
+  const servers = { postgres: ORRERY_POSTGRES, ignoresSystemPostgres }
   const { ORRERY_RABBITMQ: rabbitmq, ORRERY_REDIS: redis } = env
   return { ...servers, rabbitmq, redis, folders, temporary, cache, home }
 }

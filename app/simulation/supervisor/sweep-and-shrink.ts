@@ -37,7 +37,7 @@ export function sweepAndShrink(
       const races = { runs: 0, untested: createAbortedRaceTests(raced.error!.message) }
       return { ...swept, races, error: stopped ? raced.error : null }
     }
-    // A failure on the embedded database is the simpler example, and it needs no server to replay.
+    // A failure without held commits is the simpler example.
     const examples = raced.examples.filter(({ check }) => !Object.hasOwn(swept.byCheck, check))
     const first = swept.first === null ? raced.first : null
     return mergeSweepResults([swept, { ...raced, examples, first }], raced.error)

@@ -77,9 +77,9 @@ export function useRunProblems(): readonly LocatedProblem[] {
     const files = codeFiles.filter((file) => runMatchesFile(spec, contents, edits, variant, file))
     // A change to another file, such as a new module, can fix a failed import.
     const isOutdated = problem?.code === 'import' && files.length < codeFiles.length
-    // A learner cannot act on a warning about the code around an answer, unless it offers a step.
-    const concernsAnswer = ({ file, overlapTarget }: RunWarning): boolean =>
-      !editable || editable.includes(file) || file in edits || overlapTarget !== undefined
+    // A learner cannot act on a warning about the code around an answer.
+    const concernsAnswer = ({ file }: RunWarning): boolean =>
+      !editable || editable.includes(file) || file in edits
     const all = [
       ...(problem && !isOutdated ? [problem] : []),
       ...(uncaught ?? []),

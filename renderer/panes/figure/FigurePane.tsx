@@ -26,7 +26,6 @@ export function FigurePane({ Overlay }: Pick<ComponentProps<typeof FigureContent
   const figure = useFigure()
   const isOverview = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
   const isIdle = useRun(({ phase }) => phase !== 'starting' && phase !== 'running')
-  const needsServer = useRun(({ problem }) => Boolean(problem?.remedy))
   // A lesson computes its runs in the background.
   const isLessonLeading = useStore(lessonFollowModeStore, ({ isLeading }) => isLeading)
   return (
@@ -39,7 +38,7 @@ export function FigurePane({ Overlay }: Pick<ComponentProps<typeof FigureContent
       {figure === null ? (
         <div className="figure-body">
           {isIdle && !isLessonLeading ? (
-            <EmptyState>{!needsServer && t('figure.noRun')}</EmptyState>
+            <EmptyState>{t('figure.noRun')}</EmptyState>
           ) : (
             <FigurePlaceholder />
           )}

@@ -31,7 +31,6 @@ import {
   FurtherRunRow,
 } from './ExperimentVerdictLine.tsx'
 import { OtherScenarios } from './OtherScenarios.tsx'
-import { OverlapOffer } from './OverlapOffer.tsx'
 import { useFailsElsewhere } from './other-scenarios-store.ts'
 import { useComparisonWithoutInputs } from './use-edit-comparison.ts'
 import { useExperimentVerdict } from './use-experiment-verdict.ts'
@@ -92,7 +91,6 @@ export function ResultSummary(props: {
       {verdict && <FurtherRunRow verdict={verdict} />}
       {judged instanceof Error && <p>{t('tryIt.notJudged', { reason: judged.message })}</p>}
       {result?.live?.divergence && <Divergence {...result.live.divergence} />}
-      {result && !isOutdated && <OverlapOffer result={result} />}
       {leadsWithChanges && changes}
       {exception && <Exception {...exception} />}
       {findings.unreadQueues.map(({ name, count }) => (

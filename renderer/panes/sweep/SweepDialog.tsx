@@ -33,7 +33,6 @@ import {
   sweepStore,
   updateSweepOptions,
 } from './sweep-store.ts'
-import { UntestedRaces } from './UntestedRaces.tsx'
 import './sweep.css'
 
 const getModeOptions = (): readonly { value: SweepMode; label: string; about: string }[] => [
@@ -225,10 +224,11 @@ function Outcome() {
           <CodeText text={problem} />
         </p>
       )}
-      <UntestedRaces
-        races={result.races}
-        retry={{ label: t('search.search'), run: () => void startCurrentSweep() }}
-      />
+      {result.races?.untested && (
+        <p className="untested-races" lang="en">
+          {result.races.untested.message}
+        </p>
+      )}
       <Findings result={result} />
       <SweepWarnings result={result} />
       <SweepCoverageReport mode={request.mode} result={result} />

@@ -21,9 +21,10 @@ export function formatSweepSummary(mode: SweepMode, result: SweepResult): string
   const { schedules, violations, pruned, limited, unfinished, error } = result
   if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeFirstRun')]
   const runs = schedules + (result.races?.runs ?? 0)
+  const isComplete = unfinished === null && !result.races?.untested
   const head =
     violations === 0
-      ? t(unfinished === null ? 'search.allRunsPassed' : 'search.noVerdict', { runs })
+      ? t(isComplete ? 'search.allRunsPassed' : 'search.noVerdict', { runs })
       : t('search.someRunsFailed', { runs, violations })
   const sentences = [error?.code === 'stopped' ? t('search.stoppedAfter', { head }) : head]
   if (mode === 'orders' && pruned > 0) {

@@ -33,7 +33,6 @@ export function Licenses() {
       <h2>Orrery</h2>
       <pre lang="en">{own}</pre>
       <LicenseGroup title={t('help.libraries')} licenses={libraries} />
-      <LicenseGroup title={t('help.postgresql')} licenses={runtime?.postgresql ?? []} />
       <LicenseGroup title={t('help.electron')} licenses={runtime?.electron ?? []} />
     </>
   )

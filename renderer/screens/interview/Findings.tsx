@@ -212,7 +212,7 @@ export function DesignFindings({ stages, material, record }: InterviewSummary & 
         <p>
           {joinFacts(
             t(passed ? 'interview.passed' : 'interview.notPassed'),
-            passed && !complete && t('postgres.provisional'),
+            passed && !complete && t('challenge.earlierVersion'),
             t('interview.submissions', { count: submissions }),
             hints > 0 && t('interview.hints', { count: hints }),
             latency &&

@@ -6,7 +6,6 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { useStore } from '../../create-store.ts'
-import { InstallPostgres } from '../../panes/instruments/checks/InstallPostgres.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
 
@@ -34,14 +33,12 @@ export function FigureStatusRow({ isBelowCode = false }: { isBelowCode?: boolean
   const isLasting = useIsLasting(isOutdated)
   if (problem && hasFailedAsShown) {
     // The result of an edit shows the error, and the editor has its own Run button.
-    if (isBelowCode && !problem.remedy) return null
+    if (isBelowCode) return null
     return (
       <div className="figure-status failed" role="alert">
         <Icon name="cross" size={14} />
         <div className="grow">
-          {!problem.remedy && <CodeText text={problem.message} />}{' '}
-          {isOutdated && t('layouts.previousRunShown')}
-          {problem.remedy && <InstallPostgres />}
+          <CodeText text={problem.message} /> {isOutdated && t('layouts.previousRunShown')}
         </div>
       </div>
     )

@@ -21,7 +21,9 @@ export function FailureSummary({ state }: { state: ExerciseState }) {
   const services = (state.exercise.system ?? state.contents.summary.description)?.services ?? []
   return (
     <section
-      className={failure.isRenamed ? 'solve-failure withheld' : 'solve-failure'}
+      className={
+        failure.isRenamed || failure.isInconclusive ? 'solve-failure withheld' : 'solve-failure'
+      }
       aria-label={t('exercise.result')}
     >
       <h2>
@@ -78,6 +80,7 @@ function FailureHeading({ failure }: { failure: ReportedFailure }) {
         <CodeText text={exception.message} /> <LineLink {...exception} />
       </>
     )
+  if (failure.isInconclusive) return t('exercise.inconclusive')
   if (requirement === null) return t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
   return (
     <>

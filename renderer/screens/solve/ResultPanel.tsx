@@ -1,11 +1,9 @@
 import type { ReactNode, Ref } from 'react'
-import { isPassProvisional } from '../../../app/model/protocol/race-types.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
-import { UntestedRaces } from '../../panes/sweep/UntestedRaces.tsx'
 import { NextStepLink } from '../study/NextStepLink.tsx'
 import { AnswerOutput, CodeWarnings } from './CodeFeedback.tsx'
 import { formatReproduction } from './describe-injection.ts'
@@ -56,7 +54,7 @@ export function ResultPanel(props: ResultProps) {
 export function announceResult({ attempt, verdict, report: { failure } }: ExerciseState): string {
   if (attempt === null) return ''
   if (isBeingGraded(attempt)) return t('exercise.checking')
-  if (verdict?.solved) return formatPass(verdict)
+  if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
   return `${t('exercise.notSolved')} ${failure?.exception?.message ?? failure?.observed ?? attempt.problem}`
 }
 
@@ -104,12 +102,6 @@ export function Reproduction({ state: { attempt, hidesFaults } }: { state: Exerc
   )
 }
 
-function formatPass({ runs, races }: NonNullable<ExerciseState['verdict']>): string {
-  return t(isPassProvisional(races) ? 'exercise.provisionalPass' : 'exercise.allRunsPassed', {
-    runs,
-  })
-}
-
 function Success({ state, solvedFigure, momentButton, showsDetails }: ResultProps) {
   const { contents, exercise, verdict } = state
   const { kind, next } = useExerciseSequence(contents, exercise)
@@ -130,24 +122,25 @@ function Success({ state, solvedFigure, momentButton, showsDetails }: ResultProp
   )
   const aside = showsDetails && <AnswerOutput state={state} />
   return (
-    <Panel tone="solved" heading={formatPass(verdict!)} actions={actions} aside={aside}>
+    <Panel
+      tone="solved"
+      heading={t('exercise.allRunsPassed', { runs: verdict!.runs })}
+      actions={actions}
+      aside={aside}
+    >
       {showsDetails && <SuccessDetails state={state} />}
     </Panel>
   )
 }
 
 export function SuccessDetails({ state }: { state: ExerciseState }) {
-  const { contents, exercise, task, verdict, solution, results } = state
+  const { contents, exercise, task, solution, results } = state
   const { kind, next } = useExerciseSequence(contents, exercise)
   // The exercises after the warm-up are optional, so the path also continues from here.
   const offersPath = next && kind === 'lab' && exercise.level === 'warm-up' && !contents.summary.own
   return (
     <>
       <CodeWarnings state={state} />
-      <UntestedRaces
-        races={verdict!.races}
-        retry={{ label: t('exercise.gradeAgain'), run: () => void submitExercise(exercise.id) }}
-      />
       {exercise.success && <Markdown text={exercise.success} />}
       {solution && <ClosingQuestion question={task.question} answer={solution.answer} />}
       {offersPath && (

@@ -69,7 +69,11 @@ export function TaskPane(props: {
         <h2>
           {t('exercise.requirements')}
           {verdict?.trials && (
-            <span className={failure && !failure.isRenamed ? 'num failed' : 'num'}>
+            <span
+              className={
+                failure && !failure.isRenamed && !failure.isInconclusive ? 'num failed' : 'num'
+              }
+            >
               {untested > 0
                 ? t('exercise.untestedCount', {
                     met,
@@ -193,13 +197,10 @@ function Navigation({ state }: { state: ExerciseState }) {
 
 function SolvedLabel({ state: { results, isSolvedEarlier, report } }: { state: ExerciseState }) {
   if (isSolvedEarlier) return `· ${t('earlierWork.solved')}`
-  const passes = results.filter(({ solved }) => solved)
-  const isProvisional = passes.length > 0 && passes.every(({ provisional }) => provisional)
   return (
     <span className="solve-solved">
       <Icon name="check" size={14} />
       {t(report.failure ? 'exercise.solvedBefore' : 'exercise.solved')}
-      {isProvisional && ` (${t('postgres.provisional')})`}
       <ExerciseStars results={results} />
     </span>
   )

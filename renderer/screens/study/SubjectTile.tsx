@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
-import { t } from '../../base/i18n/translate.ts'
 import { LabThumbnail } from '../../panes/figure/LabThumbnail.tsx'
 import { BoardSketch, EmptyBoardSketch } from './BoardSketch.tsx'
 import { ProgressMark } from './ProgressMark.tsx'
@@ -28,10 +27,7 @@ export function SubjectPicture({ subject }: { subject: Subject }) {
 export function SubjectStatus({ subject, children }: { subject: Subject; children?: ReactNode }) {
   const status = formatStatus(subject) ?? (!subject.lab && formatStudyTime(subject.minutes))
   return (
-    <small
-      className="subject-status"
-      title={subject.isProvisional ? t('paths.provisionalHelp') : undefined}
-    >
+    <small className="subject-status">
       {(subject.levels.length > 0 || subject.completion === 1) && (
         <ProgressMark subject={subject} />
       )}

@@ -1,12 +1,10 @@
-/** Holds the learner's wrong predictions, provisional passes, and rehearsals. */
+/** Holds the learner's wrong predictions and rehearsals. */
 import type { ApiResult } from '../../../app/contract/api.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../create-store.ts'
 
 export const studyResultsStore = createStore<ApiResult<'studyResults'>>({
   missed: [],
-  provisionalLabs: [],
-  provisionalStages: [],
   rehearsals: [],
 })
 

@@ -13,7 +13,8 @@ export const formatStages = ({ stages }: Subject): string | undefined =>
 export const formatSubjectTitle = (subject: Subject): string =>
   [subject.title, formatStages(subject)].filter(Boolean).join(' · ')
 
-function formatProgress(subject: Subject): string | null {
+/** Returns null for a subject that the learner has not started. */
+export function formatStatus(subject: Subject): string | null {
   const { challenge, completion, levels, postponedMs, isStarted } = subject
   if (postponedMs) return t('paths.postponed')
   if (!challenge) return levels.length > 0 ? t(`levels.${levels.at(-1)!}`) : null
@@ -30,9 +31,3 @@ export const formatLevelCounts = (subjects: readonly Subject[]): string =>
     .filter((level) => countLevel(subjects, level) > 0)
     .map((level) => t('levels.count', { level, count: countLevel(subjects, level) }))
     .join(' · ')
-
-/** Returns null for a subject that the learner has not started. */
-export function formatStatus(subject: Subject): string | null {
-  const progress = formatProgress(subject)
-  return subject.isProvisional ? `${progress} (${t('postgres.provisional')})` : progress
-}

@@ -41,8 +41,6 @@ export interface Subject extends Pick<PlanStep, 'id' | 'minutes' | 'completion'>
   readonly isStarted: boolean
   /** The levels that a lab or a guide has reached. One does not require another. */
   readonly levels: readonly ProgressLevel[]
-  /** True if a pass was graded without the race tests. */
-  readonly isProvisional: boolean
   /** When the learner last worked on the subject, or 0. */
   readonly activeMs: number
   readonly lab?: LabSummary
@@ -106,7 +104,6 @@ const describeLab = (lab: LabSummary, isDone: boolean): Subject => ({
   completion: Number(isDone),
   isStarted: getLabPosition(lab.id) !== undefined,
   levels: [],
-  isProvisional: isDone && studyResultsStore.get().provisionalLabs.includes(lab.id),
   activeMs: getLabPosition(lab.id)?.atMs ?? 0,
 })
 
@@ -120,7 +117,6 @@ const describeGuide = (guide: GuideSummary): Subject => ({
   completion: Number(guide.isDone),
   isStarted: guide.lastActiveAt !== null,
   levels: [],
-  isProvisional: false,
   activeMs: Date.parse(guide.lastActiveAt ?? '') || 0,
 })
 
@@ -139,7 +135,6 @@ export function describeChallenge(
     .flatMap(({ steps }) => steps.filter((step) => 'challenge' in step))
     .filter((step) => step.challenge === id && includes(step.firstStage))
     .reduce((sum, step) => sum + step.minutes, 0)
-  const { provisionalStages } = studyResultsStore.get()
   return {
     challenge,
     id: lab,
@@ -150,7 +145,6 @@ export function describeChallenge(
     completion: passed / count,
     levels: [],
     isStarted: passed > 0 || (first === 1 && activeMs > 0),
-    isProvisional: provisionalStages.some((pass) => pass.challenge === id && includes(pass.stage)),
     activeMs,
     ...(count < challenge.stages && { stages: { first, last } }),
   }
@@ -176,7 +170,6 @@ function describeRehearsal(step: RehearsalStep, subjects: readonly Subject[]): S
     completion: Number(isDone),
     levels: [],
     isStarted: interview !== undefined,
-    isProvisional: false,
     activeMs: 0,
   }
 }

@@ -17,10 +17,11 @@ function describePass(results: readonly DesignResult[], stage: number, mode: str
   const passes = results.filter((result) => result.passed && result.stage >= stage)
   if (passes.length === 0) return []
   const version = findEarlierPassVersion(results, stage)
+  const isComplete = passes.some(({ complete }) => complete)
   return [
     t('challenge.passedIn', { mode }),
     ...(version === undefined ? [] : [t('challenge.version', { version })]),
-    ...(passes.some(({ complete }) => complete) ? [] : [t('postgres.provisional')]),
+    ...(version === undefined && !isComplete ? [t('challenge.earlierVersion')] : []),
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Creates a branch of the current run, which differs only in its faults from a given event on. */
 
 import type { MouseEvent } from 'react'
-import { isRealTimeHost, isRunUnrepeatable } from '../../../app/model/protocol/run-types.ts'
+import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import { formatCount } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
@@ -82,8 +82,7 @@ export async function startBranchRun({ change, event, faults }: WhatIfOption): P
 /**
  * Returns a warning if a branch diverges from its parent too early, and otherwise an empty string.
  */
-export function formatEarlyBranchDivergence({ branch, result }: RunRecord): string {
-  if (isRunUnrepeatable(result)) return ''
+export function formatEarlyBranchDivergence({ branch }: RunRecord): string {
   if (branch === null || branch.divergenceRow === null || branch.divergenceRow > branch.event)
     return ''
   const row = formatCount(branch.divergenceRow)

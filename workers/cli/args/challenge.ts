@@ -8,8 +8,8 @@ const flagsByAction = {
   show: [],
   start: ['board'],
   reference: ['stage', 'board'],
-  run: ['stage', 'trial', 'seed', 'fail-on-violation', 'require-race-tests'],
-  submit: ['stage', 'fail-on-violation', 'require-race-tests'],
+  run: ['stage', 'trial', 'seed', 'fail-on-violation'],
+  submit: ['stage', 'fail-on-violation'],
 } as const satisfies Record<string, readonly string[]>
 
 /** The arguments of the `challenge` command. Those that the action does not take are empty. */
@@ -21,7 +21,6 @@ export interface ChallengeArgs {
   readonly trial: string | null
   readonly seed: number
   readonly failOnViolation: boolean
-  readonly requireRaceTests?: true
   readonly board?: true
   readonly json: boolean
 }
@@ -59,7 +58,6 @@ export function parseChallengeArgs(
     stage: stage === undefined ? null : parseIntegerFlag('--stage', stage, 1, 4),
     seed: parseIntegerFlag('--seed', seed, 0, maxChallengeSeed),
     failOnViolation: flagValues.has('fail-on-violation'),
-    ...(flagValues.has('require-race-tests') && { requireRaceTests: true }),
     ...(flagValues.has('board') && { board: true }),
     json: flagValues.has('json'),
   }

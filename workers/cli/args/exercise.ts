@@ -21,7 +21,6 @@ export interface ExerciseArgs {
   readonly hintCount?: number
   readonly json: boolean
   readonly failOnViolation?: true
-  readonly requireRaceTests?: true
 }
 
 /** Throws a {@link UsageError} for missing or conflicting arguments. */
@@ -51,7 +50,7 @@ export function parseExerciseArgs(
     throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> ${flag}.`)
   }
   const failOnViolation = flagValues.has('fail-on-violation')
-  const { service } = parseServiceArg(flagValues, ['require-race-tests'])
+  const { service } = parseServiceArg(flagValues, [])
   const save = flagValues.get('save')?.[0]
   const result = flagValues.get('result')?.[0]
   const forProgram = ['save', 'result'].find((flag) => flagValues.has(flag))
@@ -59,9 +58,6 @@ export function parseExerciseArgs(
     throw new UsageError(`--${forProgram} needs a program to grade. Add --service NAME=COMMAND.`)
   if (failOnViolation && code === null && service === undefined)
     throw new UsageError('--fail-on-violation needs an answer to grade. Add --code DIR.')
-  const requireRaceTests = flagValues.has('require-race-tests')
-  if (requireRaceTests && code === null)
-    throw new UsageError('--require-race-tests needs an answer to grade. Add --code DIR.')
   const hints = flagValues.get('hints')?.[0]
   if (hints !== undefined && !/^[123]$/.test(hints))
     throw new UsageError(`--hints must be 1, 2, or 3, but it is "${hints}".`)
@@ -80,6 +76,5 @@ export function parseExerciseArgs(
     ...(result !== undefined && { result }),
     ...(hints !== undefined && { hintCount: Number(hints) }),
     ...(failOnViolation && { failOnViolation }),
-    ...(requireRaceTests && { requireRaceTests }),
   }
 }

@@ -36,9 +36,6 @@ export const jsonFlag = { help: 'Print the result as JSON (all commands except t
 export const failOnViolationFlag = {
   help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, step, sweep, trace, merge, exercise, challenge, and board only).',
 }
-const requireRaceTestsFlag = {
-  help: 'Exit with code 4 if races between transactions could not be tested.',
-}
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
 const approveCodeFlag = { help: 'Run the code in a replay file without asking.' }
 
@@ -59,7 +56,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   sweep: {
     ...runFlags,
     ...sweepFlags,
-    'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },
@@ -123,7 +119,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     hint: { help: 'Show the hint.' },
     hints: { value: 'N', help: "Show the first N of an incident's three hints." },
     solution: { help: "Show the solution and the answer to the exercise's question." },
-    'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },
@@ -137,7 +132,6 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     board: { help: 'Write a board.json instead of code (start and reference only).' },
     trial: { value: 'ID', help: 'Run only this trial (run only).' },
     seed: { value: 'N', help: 'Use this random seed (run only).' },
-    'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },
@@ -162,10 +156,9 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,
   },
-  verify: { ...verifyFlags, 'require-race-tests': requireRaceTestsFlag, json: jsonFlag },
+  verify: { ...verifyFlags, json: jsonFlag },
   merge: {
     lab: { value: 'DIR', help: 'Merge the verification of the lab in this folder.' },
-    'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },

@@ -67,7 +67,6 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const approval = has('approve-code') ? ({ approveCode: true } as const) : {}
   const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
-  const races = has('require-race-tests') ? ({ requireRaceTests: true } as const) : {}
   if (known === 'note' && has('pair')) {
     if (positionals.length > 0 || has('courses') || has('write') || has('seeds'))
       throw new UsageError('--pair takes one file. Use note --pair FILE, with or without --json.')
@@ -85,12 +84,12 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   if (known === 'verify') {
     const lab = parseLabArg(known, positionals)
-    return { command: 'verify', lab, json: has('json'), ...races, ...parseVerifyArgs(flagValues) }
+    return { command: 'verify', lab, json: has('json'), ...parseVerifyArgs(flagValues) }
   }
   if (known === 'merge') {
     if (positionals.length === 0)
       throw new UsageError('Missing results. Use merge FILE … or merge DIR.')
-    const options = { ...replayLab, ...strictness, ...races }
+    const options = { ...replayLab, ...strictness }
     return { command: 'merge', paths: positionals, ...options, json: has('json') }
   }
   if (known === 'exercise')
@@ -164,7 +163,6 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
       run,
       sweep: parseSweepArgs(flagValues),
       ...strictness,
-      ...races,
       json: has('json'),
     }
   }

@@ -92,7 +92,6 @@ export type CliRequest =
       readonly command: 'sweep'
       readonly run: RunArgs
       readonly sweep: SweepArgs
-      readonly requireRaceTests?: true
       /** Makes the exit code depend on the checks. */
       readonly failOnViolation?: true
       readonly json: boolean

@@ -32,5 +32,4 @@ export interface MergeArgs {
   readonly lab?: string
   readonly json: boolean
   readonly failOnViolation?: true
-  readonly requireRaceTests?: true
 }

@@ -29,6 +29,12 @@ export function splitCliArguments(command: CliCommandName, args: readonly string
           'Remove the option, or use Orrery 0.9.0 to run an earlier revision.',
       )
     }
+    if (written === '--require-race-tests') {
+      throw new UsageError(
+        '--require-race-tests was removed, because race tests now run on every computer. Remove ' +
+          'the option. With verify or --fail-on-violation, the exit code is 4 if they do not finish.',
+      )
+    }
     if (token.kind !== 'option' || token.rawName !== written || !Object.hasOwn(table, token.name)) {
       const names = Object.keys(table).map((name) => `--${name}`)
       throw new UsageError(

@@ -49,7 +49,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   },
   verify: { 'verify <lab>': 'Test the fault tolerance, grading, and lesson of a lab.' },
   merge: { 'merge FILE|DIR …': 'Combine the JSON results of the shards of a sweep or verify.' },
-  postgres: { 'postgres install': 'Download the PostgreSQL server that some labs need.' },
+  postgres: { 'postgres install': 'Download the PostgreSQL server for --host servers.' },
   export: { 'export <lab> DIR': "Write a lab's services as a Node.js project." },
   new: { 'new DIR': 'Create a small lab in a folder, with types for your editor.' },
   types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
@@ -145,5 +145,5 @@ Exit codes:
      has an error.
   2  The arguments are invalid, or the code in a replay was not approved.
   3  With --fail-on-violation, a check failed. With verify, there are findings.
-  4  With --fail-on-violation or --require-race-tests, the result is inconclusive.
+  4  With --fail-on-violation or verify, the result is inconclusive.
 `

@@ -19,7 +19,6 @@ export interface VerifyArgs {
   readonly scenario: string | null
   readonly sample: VerificationSample | null
   readonly shard?: SweepShare
-  readonly requireRaceTests?: true
 }
 
 const partIds = verificationParts.map(({ id }) => id)

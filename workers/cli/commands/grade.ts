@@ -41,7 +41,7 @@ export async function executeGradeCommand(
   if (students.length === 0)
     throw new UsageError(`${folder} is empty. Add one folder or file for each student.`)
   const sandbox = args.usesSandbox
-    ? await openSandbox([folder, output], context.bundledPostgres)
+    ? await openSandbox([folder, output])
     : withoutSandbox('you specified --no-sandbox')
   if (!json) await terminal.print(sandbox.message, '')
   const grader = new AnswerGrader(context, output, sandbox)

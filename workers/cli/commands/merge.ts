@@ -21,8 +21,7 @@ export function executeMergeCommand(context: CliCommandContext, args: MergeArgs)
   if (files[0]!.shard.settings.command === 'sweep') return mergeSweep(context, files, args)
   const { lab, selection, records } = loadVerificationShards(context, files, args.lab)
   const executor = createMergingExecutor(records)
-  const { json, requireRaceTests } = args
-  const request = { ...selection, json, ...(requireRaceTests && { requireRaceTests }) }
+  const request = { ...selection, json: args.json }
   return verifyAndReport(context, lab, request, executor)
 }
 

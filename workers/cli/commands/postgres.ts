@@ -1,4 +1,4 @@
-/** The `postgres install` command sets up the PostgreSQL server that some labs need. */
+/** The `postgres install` command sets up the PostgreSQL server that `--host servers` needs. */
 import os from 'node:os'
 import path from 'node:path'
 import { readMachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
@@ -7,10 +7,17 @@ import type { CliCommandContext } from '../resolve-run-arguments.ts'
 
 /** Returns the exit code, which is 0 if the server is installed afterward. */
 export async function executePostgresCommand(
-  { terminal, setActiveJob, bundledPostgres }: CliCommandContext,
+  { terminal, setActiveJob }: CliCommandContext,
   json: boolean,
 ): Promise<number> {
-  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
+  if (process.platform === 'win32') {
+    terminal.printError(
+      'PostgreSQL was not installed, because only --host servers needs it, which does not run on ' +
+        'Windows. Labs, exercises, and challenges need no server.',
+    )
+    return 1
+  }
+  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir())
   const controller = new AbortController()
   let hasStarted = false
   const onProgress = (line: string) => {

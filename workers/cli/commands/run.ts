@@ -26,7 +26,6 @@ import { formatInputsSection, warnAboutCredentials } from '../output/input-repor
 import {
   formatChecksSection,
   formatLatencySection,
-  formatOverlapOffer,
   formatProblemLine,
   formatRerunCommand,
   formatRunFooter,
@@ -105,7 +104,6 @@ export async function executeRunCommand(
       ...formatUncaughtErrorsSection(terminal, done, spec),
       ...formatUntriggeredFaultsSection(terminal, done),
       ...formatWarningsSection(terminal, done, spec),
-      ...formatOverlapOffer(done, spec, request.run.code),
       ...formatRunFooter(terminal, done, formatRerunCommand(spec, { code: request.run.code })),
       ...formatVariantHint(
         terminal,

@@ -125,7 +125,7 @@ export async function verifyAndReport(
     terminal.printError(terminal.style('red', formatProblemLine(problem, { lab })))
   if (errors.length > 0) return 1
   if (findingCount > 0) return 3
-  const gaps = request.requireRaceTests ? listRaceGaps(mergeRaceSummaries(parts)) : []
+  const gaps = listRaceGaps(mergeRaceSummaries(parts))
   return reportVerdict(terminal, { violations: [], gaps })
 }
 

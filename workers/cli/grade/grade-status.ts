@@ -2,8 +2,7 @@
 
 import { findFirstViolation } from '../../../app/design/challenge/format-requirement.ts'
 import type { DesignVerdict } from '../../../app/design/challenge/verdict-types.ts'
-import type { ExerciseVerdict } from '../../../app/model/protocol/exercise-types.ts'
-import { isPassProvisional } from '../../../app/model/protocol/race-types.ts'
+import { type ExerciseVerdict, isInconclusive } from '../../../app/model/protocol/exercise-types.ts'
 import type { RunProblem } from '../../../app/model/protocol/run-types.ts'
 import { formatProblemLine } from '../output/run-report.ts'
 
@@ -16,16 +15,15 @@ export interface GradeStatus {
 }
 
 /** These problems come from the computer or from the teacher's Ctrl-C. */
-const isExternal = ({ code, remedy }: RunProblem): boolean =>
-  remedy !== undefined || ['died', 'stopped', 'database'].includes(code)
+const isExternal = ({ code }: RunProblem): boolean => ['died', 'stopped', 'database'].includes(code)
 
-export function getExerciseStatus({ solved, failed, error, races }: ExerciseVerdict): GradeStatus {
+export function getExerciseStatus(verdict: ExerciseVerdict): GradeStatus {
+  const { solved, failed, error } = verdict
   const problem = error ?? failed?.problem
-  if (problem && (isExternal(problem) || error?.code === 'lab'))
+  if (problem && (isExternal(problem) || error?.code === 'lab' || isInconclusive(verdict)))
     return { status: 'ungraded', reason: formatProblemLine(problem) }
   if (error) return { status: 'failed', reason: formatProblemLine(error) }
   if (!solved) return { status: 'failed', reason: failed?.because ?? '' }
-  if (isPassProvisional(races)) return { status: 'ungraded', reason: races!.untested!.message }
   return { status: 'passed', reason: '' }
 }
 

@@ -1,5 +1,5 @@
 /** Starts lab processes under bubblewrap, where they see only the programs that they need. */
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, realpathSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import os from 'node:os'
 import path from 'node:path'
@@ -7,8 +7,6 @@ import { fileURLToPath } from 'node:url'
 import type { LabProcess } from '../../../app/simulation/supervisor/lab-process-interface.ts'
 import { readMachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
 import { forkThroughRelay } from '../../lab-process-relay.ts'
-import { findCacheFolder } from '../../postgres/server/data-directory-cache.ts'
-import { findMachinePostgres } from '../../postgres/server/managed-installation.ts'
 import { isDesktopProgram } from '../program-name.ts'
 import { toPrintableLine } from './printable-text.ts'
 
@@ -47,7 +45,7 @@ export function buildBubblewrapArgs(
     )
   return [
     ...['--unshare-all', '--die-with-parent', '--new-session', '--cap-drop', 'ALL'],
-    // PostgreSQL needs a user who is in /etc/passwd and is not root.
+    // The process runs as `nobody`, even if root starts it.
     ...['--unshare-user', '--uid', '65534', '--gid', '65534'],
     ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp', '--chdir', '/tmp'],
     ...mounts.flatMap((mount) => ['--ro-bind', mount, mount]),
@@ -57,30 +55,18 @@ export function buildBubblewrapArgs(
 }
 
 /** Returns a sandbox only after a lab process has started in it. */
-export async function openSandbox(
-  hidden: readonly string[],
-  bundledPostgres?: string,
-): Promise<Sandbox> {
+export async function openSandbox(hidden: readonly string[]): Promise<Sandbox> {
   if (process.platform !== 'linux') return withoutSandbox('bubblewrap exists only on Linux')
-  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
+  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir())
   const program = machine.folders
     .map((folder) => path.join(folder, 'bwrap'))
     .find((file) => path.isAbsolute(file) && existsSync(file))
   if (program === undefined) return withoutSandbox('bubblewrap is not installed')
-  const postgres = findMachinePostgres(machine)?.folder
-  const cache = findCacheFolder(machine) ?? '/tmp/orrery'
   const { command, paths } = locateCommandLine()
-  const readable = [...paths, ...(postgres ? listPostgresPaths(postgres, cache) : [])]
-  const env = {
-    PATH: '/usr/bin:/bin',
-    HOME: '/tmp',
-    XDG_CACHE_HOME: path.dirname(cache),
-    ORRERY_POSTGRES: postgres ?? machine.postgres,
-    ORRERY_SYSTEM_POSTGRES: '0',
-  }
+  const env = { PATH: '/usr/bin:/bin', HOME: '/tmp' }
   // The output folder does not exist yet, so each process gets new arguments.
   const fork = (): LabProcess =>
-    forkThroughRelay(program, [...buildBubblewrapArgs(readable, hidden), ...command], env)
+    forkThroughRelay(program, [...buildBubblewrapArgs(paths, hidden), ...command], env)
   const error = await findStartError(fork())
   if (error !== null)
     return withoutSandbox(`bubblewrap could not start one (${toPrintableLine(error)})`)
@@ -108,22 +94,6 @@ function locateCommandLine(): { command: string[]; paths: string[] } {
       ...packages,
     ],
   }
-}
-
-function listPostgresPaths(programs: string, cache: string): string[] {
-  const resolve = (name: string): string => path.join(programs, '..', name)
-  // Under a prefix such as ~/.local, `share` also holds the user's data.
-  const shared = existsSync(resolve('share/postgres.bki'))
-    ? ['share']
-    : ['share/postgresql', 'share/zoneinfo']
-  const templates = existsSync(cache)
-    ? readdirSync(cache).filter((name) => name.startsWith('postgres-'))
-    : []
-  return [
-    programs,
-    ...['lib', ...shared].map(resolve),
-    ...templates.map((name) => path.join(cache, name)),
-  ]
 }
 
 function findStartError(child: LabProcess): Promise<string | null> {

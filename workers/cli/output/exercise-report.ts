@@ -1,12 +1,12 @@
 /** Formats the task of an exercise and the verdict on an answer. */
 
 import type { CodeWarning } from '../../../app/analysis/advice/code-warnings.ts'
-import type {
-  ExerciseDescription,
-  ExerciseVerdict,
+import {
+  type ExerciseDescription,
+  type ExerciseVerdict,
+  isInconclusive,
 } from '../../../app/model/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
-import { isPassProvisional } from '../../../app/model/protocol/race-types.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { formatTime, pluralize } from '../../../app/model/trace/text/format-value.ts'
 import {
@@ -138,12 +138,11 @@ export function formatVerdict(
   const { solved, runs, failed, error, waived, variant } = verdict
   const { id, alias = id, title, success } = exercise
   const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
-  const pass = isPassProvisional(verdict.races)
-    ? terminal.style('yellow', '✓ solved (provisional)')
-    : terminal.style('green', '✓ solved')
-  const rejection = failed?.isRenamed
-    ? terminal.style('yellow', '? no verdict')
-    : terminal.style('red', '✗ failed')
+  const pass = terminal.style('green', '✓ solved')
+  const rejection =
+    failed?.isRenamed || isInconclusive(verdict)
+      ? terminal.style('yellow', '? no verdict')
+      : terminal.style('red', '✗ failed')
   const head = solved
     ? `${pass}   ${name} (${pluralize(runs, 'run')} passed)`
     : `${rejection}   ${name}`
@@ -154,6 +153,8 @@ export function formatVerdict(
       formatText(terminal, '  ', `${file}:${line}: ${message}`),
     ),
   )
+  if (isInconclusive(verdict))
+    return [head, ...formatText(terminal, '  ', error!.message), ...advice]
   if (error !== null) return [head, ...advice]
   const report = createExerciseReport(description, exercise, verdict)
   const failedConstraints = report.constraints.filter(({ state }) => state === 'failed')
@@ -186,7 +187,6 @@ export function formatVerdict(
   const notes = [
     waived &&
       `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`,
-    verdict.races?.untested?.message,
     success,
     question && answer && `${question}\n${answer}`,
   ]

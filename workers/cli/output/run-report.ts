@@ -7,7 +7,6 @@ import {
   getCheckResultLabel,
   isCheckViolated,
   type LabFiles,
-  listSuggestedOverlaps,
   type MetricTotal,
   type RunDoneReport,
   type RunProblem,
@@ -219,18 +218,6 @@ export function formatWarningsSection(
     return `${path}:${line}: ${message}`
   })
   return formatShortSection(terminal, 'Warnings', lines)
-}
-
-/** Formats the command that repeats a run without the waits of the embedded database. */
-export function formatOverlapOffer(
-  { result }: RunDoneReport,
-  spec: RunSpec,
-  code: string | null,
-): string[] {
-  const faults = listSuggestedOverlaps(result.remarks)
-  if (faults.length === 0) return []
-  const command = formatRerunCommand(spec, { code, faults })
-  return ['  To repeat the run with overlapping transactions:', `  ${command}`]
 }
 
 /** Formats a section with the first three lines, or nothing if there are no lines. */

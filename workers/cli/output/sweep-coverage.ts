@@ -20,11 +20,6 @@ const reasons: Readonly<Record<SweepSkipReason, string>> = {
   stopped: 'not reached before the sweep ended',
 }
 
-const raceReasons = {
-  'no-server': 'no PostgreSQL server is installed',
-  aborted: 'a run on the PostgreSQL server did not finish',
-} as const
-
 /** Returns the sections "Tried" and "Not tried", or nothing if the sweep could not start. */
 export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width: number): string[] {
   const { coverage, schedules, error, limited, races } = result
@@ -41,9 +36,7 @@ export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width:
       ? indent(`Overlapping transactions: ${pluralize(races.runs, 'run')}, with invariants only.`)
       : []),
     'Not tried',
-    ...(races?.untested
-      ? indent(`Overlapping transactions: ${raceReasons[races.untested.reason]}.`)
-      : []),
+    ...(races?.untested ? indent('Overlapping transactions: a race test did not finish.') : []),
     ...describeNotTried(coverage, limited || mode === 'mix').flatMap(indent),
   ]
 }

@@ -31,19 +31,18 @@ export function reportSweepOutcome(
   spec: SweepSpec,
   result: SweepResult,
   code: string | null,
-  { failOnViolation, requireRaceTests }: { failOnViolation?: true; requireRaceTests?: true },
+  { failOnViolation }: { failOnViolation?: true },
 ): number {
   if (result.error !== null) {
     terminal.printError(terminal.style('red', formatProblemLine(result.error, spec.base)))
     return 1
   }
-  const raceGaps = requireRaceTests ? listRaceGaps(result) : []
-  if (!failOnViolation) return reportVerdict(terminal, { violations: [], gaps: raceGaps })
+  if (!failOnViolation) return 0
   const { violations, gaps } = evaluateSweep(spec, result)
   // Only the merged result shows whether a sweep is inconclusive.
   const exitCode = reportVerdict(terminal, {
     violations,
-    gaps: [...(spec.shard ? [] : gaps), ...raceGaps],
+    gaps: [...(spec.shard ? [] : gaps), ...listRaceGaps(result)],
   })
   const uncaught = result.audit?.uncaught
   if (!uncaught) return exitCode
@@ -96,7 +95,7 @@ export function formatSweepFindings(
     result.violations === 0
       ? terminal.style(
           untested ? 'yellow' : 'green',
-          `no check failed${untested ? ' (provisional)' : ''}`,
+          `no check failed${untested ? ' (inconclusive)' : ''}`,
         )
       : terminal.style('red', `${groupDigits(result.violations)} failed a check`)
   const lines = ['', `${head}: ${verdict}`, ...formatCaveats(result)]

@@ -62,7 +62,6 @@ function formatStatus(terminal: Terminal, { findings, skipped, error, races }: P
   if (skipped) return terminal.style('yellow', 'skipped')
   const count = pluralize(findings.length, 'finding')
   if (error !== null) return terminal.style('red', `incomplete, ${count} so far`)
-  if (findings.length === 0 && races?.untested)
-    return terminal.style('yellow', 'passed (provisional)')
+  if (findings.length === 0 && races?.untested) return terminal.style('yellow', 'inconclusive')
   return findings.length === 0 ? terminal.style('green', 'passed') : terminal.style('red', count)
 }

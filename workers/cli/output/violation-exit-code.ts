@@ -78,7 +78,7 @@ export function evaluateSweep(spec: SweepSpec, result: SweepResult): Verdict {
   return { violations: Object.keys(result.byCheck).map(describeFailed), gaps }
 }
 
-/** Returns the reasons why a result is inconclusive with `--require-race-tests`. */
+/** Returns the reasons why the race tests make a result inconclusive. */
 export const listRaceGaps = ({ races }: Pick<SweepResult, 'races'>): string[] =>
   races?.untested ? [races.untested.message] : []
 

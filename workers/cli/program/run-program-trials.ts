@@ -13,7 +13,7 @@ export interface TrialResults {
   readonly isStopped: boolean
 }
 
-/** A trial needs a lab process, a PostgreSQL server, and the program. */
+/** A trial needs a lab process and the program. */
 const bytesPerTrial = 800 << 20
 const trialsPerCore = 3
 /** These can be the effect of the other trials, or of a fault that was aimed at another design. */

@@ -4,7 +4,6 @@
  */
 import { execFileSync } from 'node:child_process'
 import {
-  cpSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
@@ -20,7 +19,6 @@ import os from 'node:os'
 import path from 'node:path'
 import type { MachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
 
-const isWindows = process.platform === 'win32'
 const manifestFile = 'manifest.txt'
 const stagingPrefix = 'staging-'
 /** A staging folder of this age was left by a process that was killed. */
@@ -33,7 +31,6 @@ export function findCacheFolder({ cache = '', home = '' }: MachineInfo): string 
     // Under `sudo`, HOME can still name another user's folder, where root must not create files.
     const stats = path.isAbsolute(home) ? statSync(home, { throwIfNoEntry: false }) : undefined
     const base = stats !== undefined && isOwned(stats) ? home : os.userInfo().homedir
-    if (isWindows) return path.join(base, 'AppData', 'Local', 'orrery')
     const isMac = process.platform === 'darwin'
     return path.join(base, ...(isMac ? ['Library', 'Caches'] : ['.cache']), 'orrery')
   } catch {
@@ -85,11 +82,10 @@ export function storeDataDirectoryTemplate(cache: string, name: string, source: 
   if (staging !== undefined) removeIfPossible(staging)
 }
 
-const isOwned = ({ uid }: Stats): boolean => isWindows || uid === process.getuid?.()
+const isOwned = ({ uid }: Stats): boolean => uid === process.getuid?.()
 
-/** On Windows, the access control list of the user's profile protects the folder. */
 const isPrivateFolder = (stats: Stats): boolean =>
-  stats.isDirectory() && isOwned(stats) && (isWindows || (stats.mode & 0o022) === 0)
+  stats.isDirectory() && isOwned(stats) && (stats.mode & 0o022) === 0
 
 /** Lists every folder, and every file with its size. PostgreSQL also needs its empty folders. */
 function buildManifest(folder: string): string {
@@ -103,10 +99,8 @@ function buildManifest(folder: string): string {
 }
 
 function copyFolder(from: string, to: string): void {
-  // Without a filter, a recursive copy crashes Node.js 22 on Windows if a path is not ASCII.
-  if (isWindows) cpSync(from, to, { recursive: true, filter: () => true })
   // For this many small files, `cp` takes a fifth of the time that Node.js takes.
-  else execFileSync('cp', ['-R', from, to], { env: { PATH: '/usr/bin:/bin' }, stdio: 'pipe' })
+  execFileSync('cp', ['-R', from, to], { env: { PATH: '/usr/bin:/bin' }, stdio: 'pipe' })
 }
 
 function removeAbandoned(cache: string): void {

@@ -1,5 +1,5 @@
 /** Locates a PostgreSQL installation, and explains how to install one if there is none. */
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 import { chooseLinuxInstallCommand, condaInstallCommand } from './choose-install-command.ts'
@@ -13,46 +13,18 @@ export interface PostgresBinaries {
   readonly major: number
 }
 
-const systemRoot = process.env.SystemRoot ?? 'C:\\Windows'
-
 /**
- * The environment of the server's programs. On Windows, they start each other through `cmd.exe`.
+ * The environment of the server's programs.
  * Without a locale, the macOS system libraries start a thread to find one, and PostgreSQL exits
  * with "postmaster became multithreaded during startup".
  */
 export const postgresProcessEnv: Readonly<Record<string, string>> = {
   LC_ALL: 'C',
-  ...(process.platform === 'win32'
-    ? {
-        SystemRoot: systemRoot,
-        PATH: `${systemRoot}\\System32`,
-        ComSpec: `${systemRoot}\\System32\\cmd.exe`,
-      }
-    : { PATH: '/usr/bin:/bin' }),
-}
-
-/**
- * On Windows, PostgreSQL receives its arguments in the system's code page, which can lack the
- * letters of a user's name. This returns the folder's short (8.3) path, if the drive has one.
- */
-export function shortenWindowsPath(folder: string): string {
-  if (process.platform !== 'win32' || !/^\w:.*\P{ASCII}/u.test(folder)) return folder
-  // Wine does not shorten the last name of a path, so the command also asks for a child.
-  const args = ['/d', '/u', '/c', 'for %I in (. child) do @echo "%~sI"']
-  const { stdout } = spawnSync(postgresProcessEnv.ComSpec!, args, {
-    cwd: folder,
-    env: postgresProcessEnv,
-    encoding: 'utf16le',
-    windowsHide: true,
-    windowsVerbatimArguments: true,
-  })
-  const [, own = '', , child = ''] = stdout?.split('"') ?? []
-  return [own, path.dirname(child)].find((short) => /^\w:\p{ASCII}+$/u.test(short)) ?? folder
+  PATH: '/usr/bin:/bin',
 }
 
 /** Older versions lack features that runs need. */
 const minMajorVersion = 15
-const executableSuffix = process.platform === 'win32' ? '.exe' : ''
 
 /** The standard installation directories. `*` stands for the version. */
 const standardDirectories: readonly string[] = [
@@ -62,7 +34,6 @@ const standardDirectories: readonly string[] = [
   '/opt/homebrew/opt/postgresql@*/bin',
   '/usr/local/opt/postgresql@*/bin',
   '/Applications/Postgres.app/Contents/Versions/*/bin',
-  'C:/Program Files/PostgreSQL/*/bin',
 ]
 
 const osReleaseFile = '/etc/os-release'
@@ -80,18 +51,14 @@ const installCommands: Readonly<Record<string, string | undefined>> = {
   darwin: homebrewFolders.some((folder) => existsSync(`${folder}/brew`))
     ? `brew ${homebrewArguments.join(' ')}`
     : 'open https://postgresapp.com',
-  win32: 'winget install --interactive PostgreSQL.PostgreSQL.18',
 }
 
 /** The command that installs PostgreSQL on this system, or that opens its download page. */
 export const systemInstallCommand: string = installCommands[process.platform] ?? condaInstallCommand
 
-/**
- * Formats the error for a lab that needs a server when none is found. `configuredPath` is the value
- * of ORRERY_POSTGRES.
- */
+/** `configuredPath` is the value of ORRERY_POSTGRES. */
 export const formatMissingPostgresMessage = (configuredPath: string): string => {
-  const requirement = `This lab requires a PostgreSQL server (version ${minMajorVersion} or later), but`
+  const requirement = `A run on real servers requires a PostgreSQL server (version ${minMajorVersion} or later), but`
   if (configuredPath !== '') {
     return `${requirement} none was found in “${configuredPath}”. Set ORRERY_POSTGRES to a PostgreSQL installation, or unset it to search the standard locations.`
   }
@@ -130,7 +97,7 @@ function expandPattern(pattern: string): string[] {
 }
 
 function inspectDirectory(folder: string): PostgresBinaries | null {
-  const server = path.join(folder, `postgres${executableSuffix}`)
+  const server = path.join(folder, 'postgres')
   if (!existsSync(server)) return null
   try {
     // PostgreSQL locates its support files relative to its real path.
@@ -139,11 +106,10 @@ function inspectDirectory(folder: string): PostgresBinaries | null {
       encoding: 'utf8',
       env: postgresProcessEnv,
       stdio: ['ignore', 'pipe', 'ignore'],
-      windowsHide: true,
     })
     const version = /(\d+)(?:\.\d+|devel|beta\d+|rc\d+)*/.exec(output)?.[0] ?? '0'
     const major = Number.parseInt(version, 10)
-    const hasInitdb = existsSync(path.join(path.dirname(real), `initdb${executableSuffix}`))
+    const hasInitdb = existsSync(path.join(path.dirname(real), 'initdb'))
     return hasInitdb && major >= minMajorVersion
       ? { folder: path.dirname(real), version, major }
       : null

@@ -3,37 +3,29 @@
  * each server. The server process cannot outlive its parent, however the parent exits.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { createHash, randomBytes } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import {
   chmodSync,
   chownSync,
-  existsSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   statSync,
-  symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { createServer } from 'node:net'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type PostgresAddress, SocketConnection } from './connection.ts'
+import pg from 'pg'
 import { restoreDataDirectoryTemplate, storeDataDirectoryTemplate } from './data-directory-cache.ts'
-import { type PostgresBinaries, postgresProcessEnv, shortenWindowsPath } from './find-binaries.ts'
-import { startWithPgCtl } from './pg-ctl.ts'
+import { type PostgresBinaries, postgresProcessEnv } from './find-binaries.ts'
 import { keepFile, watchdogScript } from './watchdog.ts'
 
 export const postgresSuperuserName = 'orrery'
 
-const isWindows = process.platform === 'win32'
 /** PostgreSQL does not run as root, so root starts it as `nobody`, which needs no new account. */
 const nobody = 65_534
 const serverUser = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {}
-/** Stored in the data directory, for platforms on which the server listens on a TCP port. */
-const passwordFile = 'orrery.password'
 /** The prefix of each server's temporary folder. */
 const prefix = 'orrery-server-'
 /** A folder that has no server after this time is considered abandoned. */
@@ -70,6 +62,12 @@ export interface PostgresLaunchOptions {
   readonly cache: string | null
 }
 
+/** The server listens only on a socket in its own folder, which is the `host`. */
+export interface PostgresAddress {
+  readonly host: string
+  readonly port: number
+}
+
 export interface RunningPostgresServer {
   readonly address: PostgresAddress
   /** Stops the server immediately and removes its folder. */
@@ -80,9 +78,7 @@ export interface RunningPostgresServer {
 export async function launchPostgresServer(
   options: PostgresLaunchOptions,
 ): Promise<RunningPostgresServer> {
-  const { cache } = options
-  const programs = { ...options.programs, folder: shortenWindowsPath(options.programs.folder) }
-  const temporary = shortenWindowsPath(options.temporary)
+  const { cache, programs, temporary } = options
   removeAbandonedFolders(temporary)
   const key = [programs.folder, programs.version].join('\0')
   const name = `postgres-${createHash('sha256').update(key).digest('hex').slice(0, 16)}`
@@ -145,16 +141,8 @@ function hasRunningServer(folder: string): boolean {
   }
 }
 
-/** The server of an installer reads its time zones from `../zoneinfo`, relative to its data. */
-function linkTimeZones(programs: PostgresBinaries, folder: string): void {
-  const source = path.join(programs.folder, '..', 'share', 'zoneinfo')
-  const link = path.join(folder, 'zoneinfo')
-  if (!isWindows && existsSync(source) && !existsSync(link)) symlinkSync(source, link)
-}
-
 /** Gives a copied data directory the permissions and the owner that PostgreSQL requires. */
 function setOwnership(folder: string): void {
-  if (isWindows) return
   chmodSync(path.join(folder, 'data'), 0o700)
   if (serverUser.uid === undefined) return
   execFileSync('chown', ['-R', `${serverUser.uid}:${serverUser.gid}`, folder], {
@@ -169,12 +157,13 @@ async function createDataDirectory(programs: PostgresBinaries, folder: string): 
   const server = await start(programs, folder, true)
   try {
     await recreateDatabaseInUtf8(server.address, programs.major)
-    const connection = await SocketConnection.open(server.address, postgresSuperuserName)
-    await connection.query(`alter database template0 is_template false;
-      alter database template1 is_template false`)
-    for (const name of ['template1', 'template0']) await connection.query(`drop database ${name}`)
-    await connection.query('checkpoint')
-    connection.close()
+    await executeStatements(server.address, [
+      'alter database template0 is_template false',
+      'alter database template1 is_template false',
+      'drop database template1',
+      'drop database template0',
+      'checkpoint',
+    ])
   } finally {
     await server.stop()
   }
@@ -182,49 +171,56 @@ async function createDataDirectory(programs: PostgresBinaries, folder: string): 
 }
 
 /**
- * `initdb` runs with SQL_ASCII, because it puts its own path into SQL, and on Windows, that path is
- * not UTF-8. The new database keeps the standard OID, which appears in messages about locks.
+ * `initdb` runs with SQL_ASCII, because it puts its own path into SQL, and that path need not be
+ * UTF-8. The new database keeps the standard OID, which appears in messages about locks.
  */
 async function recreateDatabaseInUtf8(address: PostgresAddress, major: number): Promise<void> {
-  const connection = await SocketConnection.open(address, postgresSuperuserName, [
-    ['database', 'template1'],
-    ['allow_system_table_mods', 'on'],
-  ])
   const locale = major < 17 ? '' : "locale_provider builtin builtin_locale 'C.UTF-8'"
-  await connection.query('drop database postgres')
-  await connection.query(
+  const statements = [
+    'drop database postgres',
     `create database postgres template template0 strategy file_copy oid 5 encoding 'UTF8' ${locale}`,
-  )
-  connection.close()
+  ]
+  const options = '-c allow_system_table_mods=on'
+  await executeStatements({ ...address, database: 'template1', options }, statements)
+}
+
+/** Connects as the superuser. The given settings keep the user's `PG…` variables from applying. */
+async function executeStatements(
+  config: pg.ClientConfig,
+  statements: readonly string[],
+): Promise<void> {
+  const client = new pg.Client({
+    user: postgresSuperuserName,
+    database: 'postgres',
+    options: '-c timezone=UTC',
+    ssl: false,
+    connectionTimeoutMillis: startupTimeoutMs,
+    ...config,
+  })
+  // The statement that is running reports a lost connection.
+  client.on('error', () => {})
+  try {
+    await client.connect()
+    for (const sql of statements) await client.query(sql)
+  } finally {
+    await client.end()
+  }
 }
 
 function runInitdb({ folder: programs }: PostgresBinaries, folder: string): void {
-  const password = randomBytes(16).toString('hex')
-  const file = path.join(folder, passwordFile)
-  writeFileSync(file, password, { mode: 0o600 })
-  if (serverUser.uid !== undefined) chownSync(file, serverUser.uid, serverUser.gid)
-  const auth = isWindows ? '--auth=password' : '--auth=trust'
-  const flags = `-U ${postgresSuperuserName} ${auth} -E SQL_ASCII --locale=C --wal-segsize=1 --no-sync --no-instructions`
-  const args = ['-D', path.join(folder, 'data'), `--pwfile=${file}`, ...flags.split(/\s+/)]
+  const flags = '--auth=trust -E SQL_ASCII --locale=C --wal-segsize=1 --no-sync --no-instructions'
+  const args = ['-D', path.join(folder, 'data'), '-U', postgresSuperuserName, ...flags.split(' ')]
   const { status, signal, error, stderr } = spawnSync(path.join(programs, 'initdb'), args, {
     ...serverUser,
     // GMT is built in, so this step does not need the time zone database.
     env: { ...postgresProcessEnv, TZ: 'GMT' },
     encoding: 'utf8',
     cwd: folder,
-    windowsHide: true,
   })
   if (status !== 0) {
     const cause = error?.message ?? (stderr.trim() || `initdb ended with ${signal ?? status}`)
-    const advice =
-      isWindows && /\P{ASCII}/u.test(programs + folder)
-        ? '. Set TEMP and ORRERY_POSTGRES to paths that contain only ASCII characters'
-        : ''
-    throw new Error(
-      `PostgreSQL could not create its data directory: ${cause.replace(/\.$/, '')}${advice}`,
-    )
+    throw new Error(`PostgreSQL could not create its data directory: ${cause.replace(/\.$/, '')}`)
   }
-  renameSync(file, path.join(folder, 'data', passwordFile))
 }
 
 /**
@@ -237,49 +233,28 @@ async function start(
   keepFolder = false,
 ): Promise<RunningPostgresServer> {
   const data = path.join(folder, 'data')
-  const port = isWindows ? await findFreePort() : 5_432
-  const networkSettings = isWindows
-    ? { listen_addresses: '127.0.0.1', port }
-    : { listen_addresses: '', unix_socket_directories: folder }
+  const address = { host: folder, port: 5_432 }
+  const networkSettings = { listen_addresses: '', unix_socket_directories: folder }
   const options = Object.entries({ ...getSettings(programs.major), ...networkSettings })
   const args = ['-D', data, ...options.flatMap(([name, value]) => ['-c', `${name}=${value}`])]
   const program = path.join(programs.folder, 'postgres')
-  const password = isWindows ? readFileSync(path.join(data, passwordFile), 'utf8') : ''
-  const to = isWindows ? { host: '127.0.0.1', port } : { path: `${folder}/.s.PGSQL.5432` }
-  const [command, commandArgs] = isWindows
-    ? [program, args]
-    : ['/bin/sh', ['-c', watchdogScript, 'orrery', folder, program, ...args]]
-  linkTimeZones(programs, folder)
-  const child = spawn(command, commandArgs, {
+  const child = spawn('/bin/sh', ['-c', watchdogScript, 'orrery', folder, program, ...args], {
     ...serverUser,
     cwd: data,
     env: postgresProcessEnv,
     stdio: ['pipe', 'ignore', 'pipe'],
     // Ctrl-C in a terminal must reach only the parent program.
-    detached: !isWindows,
-    windowsHide: true,
+    detached: true,
   })
-  const address = { to, password }
   const closed = new Promise<void>((resolve) => child.once('close', () => resolve()))
-  let stopServer = async (): Promise<void> => {
-    if (isWindows) child.kill()
-    else child.stdin.end()
-    await closed
-  }
-  try {
-    await waitUntilReady(child, address)
-  } catch (error) {
-    // A server that Orrery starts directly exits with Orrery, so `pg_ctl` is only the fallback.
-    if (!isWindows) throw error
-    stopServer = await startWithPgCtl(programs, data, Object.fromEntries(options))
-  }
+  await waitUntilReady(child, address)
   return {
     address,
     async stop() {
       // The marker is written last, so a parent that crashes earlier leaves nothing behind.
       if (keepFolder) writeFileSync(path.join(folder, keepFile), '')
-      await stopServer()
-      if (isWindows && !keepFolder) rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+      child.stdin.end()
+      await closed
     },
   }
 }
@@ -292,24 +267,13 @@ async function waitUntilReady(child: ChildProcess, address: PostgresAddress): Pr
   for (let ms = 0; ms < startupTimeoutMs; ms += 5) {
     if (child.exitCode !== null) break
     try {
-      const connection = await SocketConnection.open(address, postgresSuperuserName)
-      connection.close()
+      await executeStatements(address, [])
       return
     } catch {
       await sleep(5)
     }
   }
   // A server that is still starting must not outlive its folder.
-  if (isWindows) child.kill()
-  else child.stdin!.destroy()
+  child.stdin!.destroy()
   throw new Error(`PostgreSQL did not start: ${stderr.trim() || 'it printed no error message'}`)
-}
-
-function findFreePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number }
-      server.close(() => resolve(port))
-    })
-  })
 }

@@ -16,10 +16,6 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import type {
-  PostgresAvailability,
-  PostgresInstallResult,
-} from '../../../app/model/protocol/postgres-installation.ts'
 import type { MachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
 import { findCacheFolder } from './data-directory-cache.ts'
 import {
@@ -30,7 +26,7 @@ import {
   systemInstallCommand,
 } from './find-binaries.ts'
 
-/** The version in the installers and the version that `orrery postgres install` sets up. */
+/** The version that `orrery postgres install` sets up. */
 const pinnedPostgresVersion = '18.6'
 
 const condaPrograms = ['micromamba', 'mamba', 'conda']
@@ -45,9 +41,8 @@ function findProgramsFolder(machine: MachineInfo): string | null {
   return cache && path.join(`${cache}-programs`, `postgresql-${pinnedPostgresVersion}`)
 }
 
-/** On Windows, conda installs programs that are not Python packages under `Library`. */
 const inspectAttempt = (attempt: string): PostgresBinaries | null =>
-  findPostgresBinaries(path.join(attempt, 'env', process.platform === 'win32' ? 'Library' : ''), [])
+  findPostgresBinaries(path.join(attempt, 'env'), [])
 
 function listAttempts(folder: string | null): string[] {
   try {
@@ -67,42 +62,39 @@ function findManagedPostgres(machine: MachineInfo): PostgresBinaries | null {
   return null
 }
 
-/** Returns the server of the installer, or else the one that Orrery installed. */
-function findOwnPostgres(machine: MachineInfo): PostgresBinaries | null {
-  const { bundledPostgres } = machine
-  const bundled = bundledPostgres ? findPostgresBinaries(bundledPostgres, []) : null
-  return bundled ?? findManagedPostgres(machine)
-}
-
 /**
- * Returns the server that runs use: `ORRERY_POSTGRES` if it is set, and otherwise the server of the
- * installer, the one that Orrery installed, or the newest one on the system.
+ * Returns the server that runs use: `ORRERY_POSTGRES` if it is set, and otherwise the one that
+ * Orrery installed or the newest one on the system.
  */
 export function findMachinePostgres(machine: MachineInfo): PostgresBinaries | null {
   const { postgres, folders } = machine
   if (postgres !== '') return findPostgresBinaries(postgres, [])
-  const own = findOwnPostgres(machine)
+  const own = findManagedPostgres(machine)
   return own ?? (machine.ignoresSystemPostgres ? null : findPostgresBinaries('', folders))
 }
 
 function findPackageManager(machine: MachineInfo): string | undefined {
-  const suffix = process.platform === 'win32' ? '.exe' : ''
   // Homebrew installs its server for the whole system.
   const usesHomebrew = process.platform === 'darwin' && !machine.ignoresSystemPostgres
   const folders = [...machine.folders, ...(usesHomebrew ? homebrewFolders : [])]
   return [...condaPrograms, ...(usesHomebrew ? ['brew'] : [])]
-    .flatMap((name) => folders.map((folder) => path.resolve(folder, name + suffix)))
+    .flatMap((name) => folders.map((folder) => path.resolve(folder, name)))
     .find((file) => existsSync(file))
 }
 
-/** Reports whether runs have a server and, if not, how to get one. It installs nothing. */
-export function checkPostgres(machine: MachineInfo): PostgresAvailability {
-  const found = findMachinePostgres(machine)
-  if (found !== null) return { status: 'present', ...found }
-  const program = findProgramsFolder(machine) && findPackageManager(machine)
-  if (!program) return { status: 'unavailable', command: systemInstallCommand }
-  return { status: 'installable', packageManager: path.parse(program).name }
-}
+/** The result of installing a PostgreSQL server. `command` installs one without Orrery. */
+export type PostgresInstallResult =
+  | {
+      /** `present` means that an earlier installation was found. */
+      readonly status: 'installed' | 'present'
+      readonly version: string
+      /** The folder that contains the server's programs. */
+      readonly folder: string
+    }
+  /** The computer has no package manager that Orrery can use. */
+  | { readonly status: 'unavailable'; readonly command: string }
+  | { readonly status: 'failed'; readonly detail: string; readonly command: string }
+  | { readonly status: 'canceled' }
 
 export interface PostgresInstallOptions {
   /** Receives each line that the package manager prints. */
@@ -118,7 +110,6 @@ function runPackageManager(
 ): Promise<void> {
   const child = spawn(program, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
-    windowsHide: true,
     signal,
   })
   const lines: string[] = []
@@ -157,7 +148,7 @@ export async function installPostgres(
   machine: MachineInfo,
   options: PostgresInstallOptions,
 ): Promise<PostgresInstallResult> {
-  const existing = findOwnPostgres(machine)
+  const existing = findManagedPostgres(machine)
   if (existing !== null) return { status: 'present', ...existing }
   const command = systemInstallCommand
   const program = findPackageManager(machine)

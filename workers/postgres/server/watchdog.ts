@@ -5,8 +5,7 @@ export const keepFile = 'keep'
 
 /**
  * Takes a folder and the server's command line. The script stops the server when its stdin closes,
- * which happens when the parent exits, and then removes the folder. It also resumes suspended
- * backends so that they receive the signal.
+ * which happens when the parent exits, and then removes the folder.
  *
  * The signal is repeated because a shell starts background commands with SIGQUIT ignored. A signal
  * that arrives before PostgreSQL has installed its handler is lost. SIGPIPE is ignored so that
@@ -23,8 +22,6 @@ cd /
   read -r word <&3
   exec 3<&- >/dev/null 2>&1
   while kill -QUIT $server; do
-    kill -CONT $(ps -A -o pid= -o ppid= | while read -r pid parent; do
-      [ "$parent" = "$server" ] && echo $pid; done)
     sleep 1
   done
 } &

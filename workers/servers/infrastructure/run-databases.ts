@@ -72,9 +72,7 @@ export class RunDatabases {
     const { temporary } = machine
     const options = { programs, temporary, cache: findCacheFolder(machine) }
     this.#privateServer = await launchPostgresServer(options)
-    // This host does not run on Windows, so the server listens on a socket in its own folder.
-    const socket = (this.#privateServer.address.to as { path: string }).path
-    const [, folder = '', port] = /^(.*)\/\.s\.PGSQL\.(\d+)$/.exec(socket)!
+    const { host: folder, port } = this.#privateServer.address
     const query = new URLSearchParams({ host: folder })
     return `postgresql://${postgresSuperuserName}@localhost:${port}/postgres?${query}`
   }

@@ -89,16 +89,11 @@ export function describeRejection({ failed, error }: ExerciseVerdict): string {
   return `In ${scenario} with seed ${seed}${fault}, ${outcome}: ${because.replace(/\.?$/, '.')}`
 }
 
-/** Whether an accepted answer might have been rejected on a computer with a PostgreSQL server. */
-export const lacksServer = (verdict: ExerciseVerdict | undefined): boolean =>
-  verdict?.races?.untested?.reason === 'no-server'
-
 export function describeUntestedRaces(
   verdicts: readonly (ExerciseVerdict | undefined)[],
 ): string[] {
   const messages = new Set(verdicts.flatMap((verdict) => verdict?.races?.untested?.message ?? []))
-  const consequence = 'An accepted wrong answer or mutant is no finding if it might have a race.'
-  return [...messages, ...(verdicts.some(lacksServer) ? [consequence] : [])]
+  return [...messages]
 }
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)

@@ -26,7 +26,6 @@ import {
   createExerciseFinding,
   describeRejection,
   describeUntestedRaces,
-  lacksServer,
   type VerifiedExercise,
 } from './exercise-answers.ts'
 
@@ -183,7 +182,7 @@ function judgeMutants(group: readonly GradedMutant[], isComplete: boolean): Find
     const message = `equivalentMutants lists '${id}', but grading rejects it. Remove the entry.`
     return [createExerciseFinding(exercise, 'rejected-equivalent', message)]
   }
-  if (isRecordedAsEquivalent || lacksServer(survivor.verdict)) return []
+  if (isRecordedAsEquivalent) return []
   const { mutation, solution } = survivor
   const message = `In line ${mutation.line} of ${solution.name}, ${mutation.effect}.`
   const title = `Exercise ${exercise} accepts mutants that equivalentMutants does not list`

@@ -119,7 +119,6 @@ describe('what else can have caused a failure', () => {
       'endless work without a lag': 'failed: published',
       'a late response': 'failed: published',
       'a service that backs off': 'withheld: latency',
-      'the embedded database': 'withheld: database',
       'a refused feature': 'withheld: limit',
       'a fault that never occurred': 'failed: published',
     })
@@ -136,7 +135,6 @@ describe('what else can have caused a failure', () => {
       'endless work without a lag': `failed: ${id}`,
       'a late response': 'withheld: latency',
       'a service that backs off': 'withheld: latency',
-      'the embedded database': 'withheld: database',
       'a refused feature': 'withheld: limit',
       'a fault that never occurred': `failed: ${id}`,
     })

@@ -50,15 +50,7 @@ export interface TrialFacts {
 
 export interface WithheldVerdict {
   readonly result: 'withheld'
-  readonly cause:
-    | 'start'
-    | 'fault'
-    | 'database'
-    | 'overload'
-    | 'latency'
-    | 'limit'
-    | 'check'
-    | 'run'
+  readonly cause: 'start' | 'fault' | 'overload' | 'latency' | 'limit' | 'check' | 'run'
   /** Both are complete sentences. */
   readonly reason: string
   readonly remedy: string

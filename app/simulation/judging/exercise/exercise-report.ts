@@ -1,11 +1,12 @@
 /** Derives what the app and the command line say about a verdict. */
 
-import type {
-  ExerciseDescription,
-  ExerciseTargetMeasurement,
-  ExerciseVerdict,
-  FailedExerciseRun,
-  GradedTrial,
+import {
+  type ExerciseDescription,
+  type ExerciseTargetMeasurement,
+  type ExerciseVerdict,
+  type FailedExerciseRun,
+  type GradedTrial,
+  isInconclusive,
 } from '../../../model/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { Story } from '../../../model/protocol/story-types.ts'
@@ -42,6 +43,8 @@ export interface ReportedFailure {
   readonly isListed: boolean
   /** True if `requirement` has no verdict, because the answer has replaced a name that it reads. */
   readonly isRenamed: boolean
+  /** True if the answer has no verdict, because its race tests did not finish. */
+  readonly isInconclusive: boolean
   /** An error that the code threw, which explains the failure better than a requirement does. */
   readonly exception: {
     readonly message: string
@@ -146,10 +149,10 @@ function findViolated(
 function judgeRequirement(
   item: TaskRequirement,
   all: readonly TaskRequirement[],
-  { trials: logged = [], solved, races }: ExerciseVerdict,
+  { trials: logged = [], solved }: ExerciseVerdict,
 ): 'met' | 'held' | 'untested' {
   // The verdict lists the race tests as a trial only if they failed.
-  const state = solved && !races?.untested ? 'passed' : 'unfinished'
+  const state = solved ? 'passed' : 'unfinished'
   const raceTrial: GradedTrial = { name: 'races', state, checks: item.checks }
   const trials = item.trials?.includes('races') ? [...logged, raceTrial] : logged
   const listCovered = ({ name }: GradedTrial) =>
@@ -192,10 +195,11 @@ function quoteRequirement(all: readonly TaskRequirement[], item: TaskRequirement
 
 function reportFailure(
   lab: ReportedLab,
-  { failed, error, context }: ExerciseVerdict,
+  verdict: ExerciseVerdict,
   all: readonly TaskRequirement[],
   violated: TaskRequirement | undefined,
 ): ReportedFailure {
+  const { failed, error, context } = verdict
   // An uncaught error explains a failure better than the last call does.
   const { file, line, message: problem = '' } = error ?? failed?.problem ?? context?.caught ?? {}
   const errorLocation = file !== undefined && line ? { file, line, atMs: null } : null
@@ -214,6 +218,7 @@ function reportFailure(
     ...(violated?.standardText && { standardText: violated.standardText }),
     isListed: violated !== undefined,
     isRenamed: failed?.isRenamed === true,
+    isInconclusive: isInconclusive(verdict),
     exception: isThrown ? { ...errorLocation, message: problem } : null,
     injected: failed && describeInjection(lab, failed, context?.faults ?? failed.faults),
     observed: cause === '' ? message : `${message}\n\n${cause}`,

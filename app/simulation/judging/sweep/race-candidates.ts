@@ -184,10 +184,7 @@ export function selectRaceCandidates(
 }
 
 export const createAbortedRaceTests = (reason: string): RaceTestSummary['untested'] => ({
-  reason: 'aborted',
-  message:
-    'Races between transactions were not fully tested, because a run on the PostgreSQL server ' +
-    `did not finish. A pass is therefore provisional. ${reason}`,
+  message: `The race tests did not finish, so the result is inconclusive. ${reason}`,
 })
 
 /** Combines the summaries of several jobs. The result is empty if none of them has one. */

@@ -3,7 +3,6 @@ import {
   getCheckResultLabel,
   isCheckViolated,
   isRealTimeHost,
-  isRunUnrepeatable,
 } from '../../../../app/model/protocol/run-types.ts'
 import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
@@ -16,7 +15,6 @@ import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../../workspace/run-history/branch-tree.ts'
 import { showFailure } from '../../story/chosen-failure.ts'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
-import { InstallPostgres } from './InstallPostgres.tsx'
 import './checks.css'
 
 /** Lists the lab's checks and their outcomes, failures first, with links to the witness events. */
@@ -26,8 +24,6 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
   const problem = useRun((run) => run.problem)
   const spec = useRun((run) => run.spec)
   const isRecording = useRun((run) => run.recording !== undefined)
-  const remedy = useRun((run) => (run.refused?.problem ?? run.problem)?.remedy)
-  if (remedy === 'install-postgres') return <InstallPostgres />
   if (result === null) {
     return (
       <EmptyState>
@@ -50,7 +46,6 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('checks.checks')}>
-      {isRunUnrepeatable(result) && <p className="measured-checks">{t('replay.unrepeatable')}</p>}
       {problem && (
         <p className="run-problem">
           <CodeText text={problem.message} />

@@ -1,4 +1,3 @@
-import { useEffect } from 'react'
 import { isRealTimeHost } from '../../../../app/model/protocol/run-types.ts'
 import { formatCount, formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import {
@@ -13,7 +12,6 @@ import { stripCodeSpans } from '../../../base/controls/code-spans.ts'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../../../base/controls/Menu.tsx'
 import { t } from '../../../base/i18n/translate.ts'
-import { showRunView } from '../../../base/store/visible-panes.ts'
 import {
   formatPlaybackSpeed,
   playbackSpeeds,
@@ -150,9 +148,6 @@ function RunStatus({ showsProblem }: { showsProblem: boolean }) {
   const phase = useRun((run) => run.phase)
   const stage = useRun((run) => run.progress?.phase)
   const problem = useRunProblem()
-  useEffect(() => {
-    if (problem?.remedy) showRunView('checks')
-  }, [problem])
   const stall = useRun((run) => run.stallMessage)
   const rows = useRun((run) => run.rows)
   if (problem !== null) {

@@ -7,7 +7,6 @@ import {
 import { chooseHint } from '../../../../app/design/model/promise-texts.ts'
 import type { Breach } from '../../../../app/design/model/test-types.ts'
 import { modelLimits } from '../../../../app/design/vocabulary/model-types.ts'
-import { runCommand } from '../../../base/commands/command-registry.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
@@ -15,7 +14,6 @@ import { catalogueStore } from '../../../base/store/catalog.ts'
 import { getLabTitle } from '../../../base/store/chapters.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { useStore } from '../../../create-store.ts'
-import { InstallPostgres } from '../../../panes/instruments/checks/InstallPostgres.tsx'
 import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
 import { showFailingMoment } from '../model/challenge-store.ts'
 import { viewStore } from '../model/view-store.ts'
@@ -137,11 +135,6 @@ function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPr
             }
           />
         </small>
-      )}
-      {result?.remedy === 'install-postgres' && (
-        <InstallPostgres
-          retry={{ label: t('model.test'), run: () => runCommand('submit-design') }}
-        />
       )}
       {test && breach && isSelected && (
         <BreachLinks view={view} test={test} promise={promise} breach={breach} />

@@ -4,13 +4,11 @@ import {
   findFirstViolation,
   isMarginal,
 } from '../../../../app/design/challenge/format-requirement.ts'
-import { runCommand } from '../../../base/commands/command-registry.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import type { FileTextsByName } from '../../../base/store/variant-files.ts'
-import { InstallPostgres } from '../../../panes/instruments/checks/InstallPostgres.tsx'
 import { showFailingMoment } from '../model/challenge-store.ts'
 
 interface JudgedDesign {
@@ -78,8 +76,7 @@ export function formatValues({ id, status, measured, limit, unit }: DesignRequir
 /** A skipped trial has one requirement, whose name would only repeat the trial's `title`. */
 function Requirement(props: JudgedDesign & { requirement: DesignRequirement; title: string }) {
   const { requirement, title, lab, code } = props
-  const { status, name, reason, moment, remedy } = requirement
-  const needsPostgres = remedy === 'install-postgres'
+  const { status, name, reason, moment } = requirement
   return (
     <li data-status={status}>
       <Icon name={statusIcons[status]} size={14} />
@@ -90,15 +87,10 @@ function Requirement(props: JudgedDesign & { requirement: DesignRequirement; tit
         {name !== title && <span lang="en">{name}</span>}
         <p className="num dim">{formatValues(requirement)}</p>
         {isMarginal(requirement) && <p className="dim">{t('challenge.marginal')}</p>}
-        {reason !== undefined && !needsPostgres && (
+        {reason !== undefined && (
           <p lang="en">
             <CodeText text={reason} />
           </p>
-        )}
-        {needsPostgres && (
-          <InstallPostgres
-            retry={{ label: t('challenge.submitAgain'), run: () => runCommand('submit-design') }}
-          />
         )}
         {moment && code && (
           <Button icon="jump" onClick={() => showFailingMoment(lab, code, moment, requirement.id)}>

@@ -77,7 +77,7 @@ export function formatVerdict(result: DesignResult | undefined): string {
   const { stage, passed, complete, error } = result
   if (error) return t('challenge.couldNotRun')
   if (passed && !complete)
-    return `${t('challenge.passed', { stage })} (${t('postgres.provisional')})`
+    return `${t('challenge.passed', { stage })} (${t('challenge.earlierVersion')})`
   return t(passed ? 'challenge.passed' : 'challenge.failed', { stage })
 }
 
