@@ -46,6 +46,7 @@ const consequenceKinds = new Set<number>([
   EventKind.drop,
   EventKind.duplicate,
   EventKind.delay,
+  EventKind.block,
   EventKind.start,
 ])
 /** Event kinds that affect a whole instance and belong to no handler. */

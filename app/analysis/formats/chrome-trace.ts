@@ -151,7 +151,8 @@ function* generateInstants(context: ExportContext): Generator<TraceEvent> {
   const { trace, spans, processes } = context
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
-    if (kind !== EventKind.log && kind !== EventKind.state && kind < EventKind.crash) continue
+    const isMark = kind === EventKind.log || kind === EventKind.state || kind === EventKind.block
+    if (!isMark && kind < EventKind.crash) continue
     const lane = trace.instance(row)
     const handler = spans.byRow.get(spans.handlers.getArrivalRow(row))
     const inHandler = handler?.lane === lane && handler.endUs >= trace.time(row)

@@ -104,6 +104,16 @@ const warning = z.object({
   isLimit: marker,
 })
 
+const lockWait = z.object({
+  lock: z.enum(['row', 'table', 'advisory', 'other']),
+  name: text.exactOptional(),
+  holder: z.enum(['transaction', 'statement', 'session']),
+  others: count.exactOptional(),
+  isQueued: marker,
+  owner: z.object({ name: text, sinceUs: z.number() }).exactOptional(),
+  activity: count,
+})
+
 const historyRow = z.object({
   kind: z.enum(['request', 'response', 'message', 'statement', 'local', 'fault', 'harm']),
   event: count,
@@ -116,7 +126,9 @@ const historyRow = z.object({
   commits: texts,
   isError: z.boolean(),
   isComparison: flag,
-  notes: z.array(z.object({ kind: z.enum(storyNoteKinds), value: text })),
+  notes: z.array(
+    z.object({ kind: z.enum(storyNoteKinds), value: text, wait: lockWait.exactOptional() }),
+  ),
   untilEvent: count.exactOptional(),
   location: z.object({ file: text, line: count }).nullable(),
 })

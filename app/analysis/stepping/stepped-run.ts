@@ -73,8 +73,9 @@ export class SteppedRun {
     const known = this.origins.get(row)?.firstStep ?? tree.stepsByEvent.get(row)
     if (known !== undefined) return known
     const [request, lane, next] = [trace.request(row), trace.instance(row), steps.firstAtRow(row)]
-    if (trace.kind(row) === EventKind.execute && tree.findCause(row) >= 0)
-      return steps.last(tree.findCause(row))
+    const isInDatabase =
+      trace.kind(row) === EventKind.execute || trace.kind(row) === EventKind.block
+    if (isInDatabase && tree.findCause(row) >= 0) return steps.last(tree.findCause(row))
     const matches = (step: number): boolean =>
       request === 0 ? steps.lane(step) === lane : tree.origins[step] === request
     if (next < steps.count && steps.timeUs(next) === trace.time(row) && matches(next)) return next

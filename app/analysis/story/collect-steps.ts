@@ -58,8 +58,10 @@ export interface Step {
   readonly rowKeys: string[]
   /** The statements of one transaction share this object. */
   transaction?: { end?: Step }
+  /** The events at which a statement began to wait for a lock. */
+  blocks?: readonly number[]
   readonly notes: StoryNote[]
-  /** The events at which its messages were dropped, delayed, or duplicated. */
+  /** The events at which its messages were dropped, delayed, or duplicated, or its commit held. */
   readonly faults: { readonly event: number; readonly kind: StoryFaultKind }[]
 }
 
@@ -318,8 +320,13 @@ class StepCollector implements StepIndex {
         this.#end(step, row, isAnswer ? step.replyEvent : row)
         break
       }
-      case 'drop':
       case 'delay':
+        step.faults.push({ event: row, kind: step.kind === 'statement' ? 'hold' : kind })
+        break
+      case 'block':
+        step.blocks = [...(step.blocks ?? []), row]
+        break
+      case 'drop':
       case 'duplicate':
         step.faults.push({ event: row, kind })
         break

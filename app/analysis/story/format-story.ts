@@ -10,7 +10,8 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   partition: 'The link {value} is cut.',
   skew: 'The clock of {value} changes.',
   drop: 'The message {value} is lost.',
-  delay: 'A fault delays it ({value}).',
+  delay: 'The message {value} is delayed.',
+  hold: 'A fault delays the commit by {value}, so the transaction stays open.',
   duplicate: 'The message {value} is duplicated.',
   back: 'It recovers at {value}.',
   restart: '{value} restarts with empty memory.',
@@ -20,6 +21,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   took: 'It takes {value}.',
   queued: 'It is queued for {value}.',
   behind: 'Ahead of it: {value}.',
+  lock: 'It waits for {value}.',
   sleep: 'It waits for {value}.',
   timer: 'It sets a timer for {value}.',
   work: 'It needs {value} of CPU time.',
@@ -69,11 +71,11 @@ export function describeCurve({ points, limit, unit, bound, summary, isTotal }: 
   }
 }
 
+export const toActivityLetter = (activity: number): string => String.fromCharCode(64 + activity)
+
 /** Returns the letter that tells the requests of a history apart, or '' if it has only one. */
 export function getActivityLetter({ rows }: Story, activity: number): string {
-  return activity > 0 && rows.some((row) => row.activity > 1)
-    ? String.fromCharCode(64 + activity)
-    : ''
+  return activity > 0 && rows.some((row) => row.activity > 1) ? toActivityLetter(activity) : ''
 }
 
 const curveLines = 6

@@ -10,6 +10,7 @@ import { splitFields } from './abridge-data.ts'
 import { getDurationMs, getSignature, overlaps, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
+import { describeLockWait } from './lock-notes.ts'
 import { formatResponse, shorten, shortenData } from './step-text.ts'
 
 /** A shorter step gets no note about its duration. */
@@ -170,6 +171,7 @@ function describeOutcome({ trace, anchor, isTimed }: Focus, step: Step): StoryNo
 function describeFaults({ trace }: Focus, faults: Step['faults']): StoryNote[] {
   // A message can be delayed first and then lost, so only its last fault counts.
   return faults.slice(-1).map(({ kind, event }) => {
+    if (kind === 'hold') return { kind, value: formatDuration(trace.value(event)) }
     const route = [trace.instance(event), trace.peer(event)].map((lane) => trace.lane(lane).name)
     return { kind, value: route.filter(Boolean).join(' → ') }
   })
@@ -294,6 +296,7 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
         ? [{ kind: 'counted', value: `${position}/${focus.counted.length}` } as const]
         : []),
       ...step.notes,
+      ...describeLockWait(focus, step),
       ...describeFaults(focus, outbound),
       ...describeRepetition(focus, step, chosen),
       ...describeInterval(focus, step, chosen),

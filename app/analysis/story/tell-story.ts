@@ -19,6 +19,7 @@ import { createRow } from './create-row.ts'
 import { listFaultRows } from './fault-rows.ts'
 import { type Focus, findFocus } from './find-focus.ts'
 import { listObservedValues } from './find-terms.ts'
+import { nameLockHolder } from './lock-notes.ts'
 import { listStepRows } from './step-rows.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
@@ -219,6 +220,7 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
       (row) => ({
         ...row,
         activity: activities.indexOf(row.activity),
+        notes: row.notes.map((note) => nameLockHolder(note, activities)),
         ...(isBrief && isComparison(focus, row.activity) && { isComparison: true }),
       }),
     ),

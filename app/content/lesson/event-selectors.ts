@@ -4,6 +4,7 @@
  */
 import { EventKind, type EventKindCode } from '../../model/trace/format.ts'
 import { readHttpResponse } from '../../model/trace/http-rows.ts'
+import { readLockWait } from '../../model/trace/lock-waits.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 
 /** The event kinds that a selector matches, and the names by which it can address each row. */
@@ -128,6 +129,11 @@ const createSqlSelector = (keyword: string, statementPattern = /^/): EventSelect
 const getCommitNames: NameResolver = (trace, row) =>
   trace.name(row).trim().toLowerCase() === 'commit' ? getLaneNames(trace, row) : []
 
+const getLockNames: NameResolver = (trace, row) => {
+  const { name } = readLockWait(trace, row)
+  return name === undefined ? [] : [name]
+}
+
 /** All selectors that precede a colon, except `check`. */
 export const eventSelectors: ReadonlyMap<string, EventSelector> = new Map([
   ['crash', createSelector([EventKind.crash], getLaneNames)],
@@ -164,6 +170,7 @@ export const eventSelectors: ReadonlyMap<string, EventSelector> = new Map([
   ['update', createSqlSelector(String.raw`(?:^|\()\s*update`)],
   ['delete', createSqlSelector(String.raw`(?:^|\()\s*delete\s+from`)],
   ['commit', createSelector([EventKind.query], getCommitNames)],
+  ['block', createSelector([EventKind.block], getLockNames)],
 ])
 
 /** Creates the selector for `breaker=open`, which matches a `state` key that takes a value. */

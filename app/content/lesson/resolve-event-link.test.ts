@@ -160,7 +160,7 @@ test('reports an event that does not occur and still resolves later links', () =
     [
       13,
       "\`call:reserve\` occurs only before the previous link, \`crash:order\`. Reorder the links, or select an occurrence by number (\`call:reserve,1\`).",
-      "Unknown event selector "crashed": the valid values are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, skew, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, status, publish, deliver, dead, copy, assign, commitOffset, select, insert, update, delete, commit, check and end. Did you mean crash? To select a value in \`state\`, write name=value.",
+      "Unknown event selector "crashed": the valid values are crash, restart, start, launch, drain, stop, pause, unpause, slow, unslow, skew, partition, heal, drop, duplicate, delay, call, answer, timeout, refused, lost, fail, status, publish, deliver, dead, copy, assign, commitOffset, select, insert, update, delete, commit, block, check and end. Did you mean crash? To select a value in \`state\`, write name=value.",
       17,
     ]
   `)

@@ -1,4 +1,5 @@
 /** The story of a failure or an event as plain data, which the app draws and the CLI prints. */
+import type { NamedLockWait } from '../trace/lock-waits.ts'
 import type { SourceLocation } from '../trace/source-lines.ts'
 
 /** A remark that follows from the kind of an event. Each client words it in its own language. */
@@ -6,6 +7,8 @@ export interface StoryNote {
   readonly kind: (typeof storyNoteKinds)[number]
   /** A name, a number, or a formatted time. */
   readonly value: string
+  /** A note of the kind `lock` has its wait, and the `activity` of the holder or 0. */
+  readonly wait?: NamedLockWait & { readonly activity: number }
 }
 
 export const storyFaultKinds = [
@@ -16,6 +19,7 @@ export const storyFaultKinds = [
   'skew',
   'drop',
   'delay',
+  'hold',
   'duplicate',
 ] as const
 export type StoryFaultKind = (typeof storyFaultKinds)[number]
@@ -30,6 +34,7 @@ export const storyNoteKinds = [
   'took',
   'queued',
   'behind',
+  'lock',
   'sleep',
   'timer',
   'work',

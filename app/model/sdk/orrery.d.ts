@@ -2229,7 +2229,12 @@ export interface Run {
   published(name: string): readonly MessageView[]
   /** Returns the deliveries of a topic's or queue's messages to consumers. */
   deliveries(name: string): readonly MessageView[]
-  /** Returns all trace events of one kind, such as `crash`, `log`, or `state`. */
+  /**
+   * Returns all trace events of one kind, such as `crash`, `log`, or `state`. At a `block`, a
+   * statement begins to wait for a lock. Its payload has `lock` (`row`, `table`, `advisory`, or
+   * `other`) and usually `name`, the table or the key. Its value is the `query` event that began
+   * the holder's transaction.
+   */
   events(kind: string): readonly EventView[]
   /**
    * Returns an instance's `state` after all events at `atMs`, or at the end of the run if `atMs` is

@@ -38,7 +38,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
     columns: defineColumns([
       ['event', 'integer', 'The event number, starting at 1'],
       ['at_ms', 'numeric', 'The time of the event'],
-      ['kind', 'text', 'send, receive, deliver, execute, crash, log, …'],
+      ['kind', 'text', 'send, receive, deliver, execute, block, crash, log, …'],
       ['instance', 'text', 'The instance, such as order, server#2, or broker'],
       ['service', 'text', 'The service of the instance'],
       ['peer', 'text', 'The other participant, or null'],

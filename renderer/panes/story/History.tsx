@@ -11,6 +11,7 @@ import type { SourceLocation } from '../../../app/model/trace/source-lines.ts'
 import { formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getServiceColorByName } from '../../base/theme/colors.ts'
+import { formatLockWait } from '../../workspace/current-run/lock-wait-text.ts'
 import { placeMachines, placeRow } from './place-row.ts'
 
 export interface HistoryProps {
@@ -203,7 +204,7 @@ function Step(props: {
             ))}
           </span>
         )}
-        {notes.map(({ kind: note, value }) => (
+        {notes.map(({ kind: note, value, wait }) => (
           <span
             key={note}
             className="story-note"
@@ -211,7 +212,7 @@ function Step(props: {
             data-harm={harmfulNotes.includes(note)}
             data-numbered={turningPoints.includes(note)}
           >
-            {t(`storyNote.${note}`, { value })}
+            {t(`storyNote.${note}`, { value: wait ? formatLockWait(wait) : value })}
           </span>
         ))}
       </div>

@@ -13,6 +13,7 @@ import { useRun } from '../../workspace/current-run/use-run.ts'
 import { jumpToStep, useStepping } from '../../workspace/stepping/stepping-store.ts'
 import { ChunkList } from './ChunkList.tsx'
 import { isFailure } from './describe-visit.ts'
+import { LockWaits } from './LockWaits.tsx'
 import { OriginButton } from './origin/OriginButton.tsx'
 import { listStepTables, type StepTable } from './step-rows.ts'
 import { nameOrigin } from './step-text.ts'
@@ -90,6 +91,7 @@ export function StepEffects(props: {
               {describeEventDetail(trace, event, maxDetailLength)}
             </OriginButton>
           </p>
+          <LockWaits {...{ event, at }} />
           {result && (
             <p className="step-data" data-failed={isFailure(trace, outcome)}>
               ⇒{' '}

@@ -3,6 +3,7 @@ import {
   type CriticalPathInterval,
   computeCriticalPath,
 } from '../../../app/model/trace/critical-path.ts'
+import { listBlockRows } from '../../../app/model/trace/lock-waits.ts'
 import { maxSpansPerRequest, type RequestSpan } from '../../../app/model/trace/spans.ts'
 import { formatDuration, formatSqlStatement } from '../../../app/model/trace/text/format-value.ts'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
@@ -73,6 +74,7 @@ export function RequestWaterfall() {
 export function SpanDetails() {
   const { spans } = useRouteSpans()
   const trace = useRun((run) => run.reader)
+  const lastRow = useRun((run) => run.rows)
   const path = useMemo(() => computeCriticalPath(trace, spans), [trace, spans])
   const span = spans[useSelectedSpan(spans)] ?? spans[0]
   if (span === undefined) return null
@@ -84,7 +86,7 @@ export function SpanDetails() {
       label={t('trace.spanDetails')}
       event={kind in getKindLabels() ? 0 : row}
       outcome={endRow}
-      at={endRow || row}
+      at={endRow || (kind === 'statement' ? lastRow : row)}
     >
       <h3>
         {trace.lane(lane).name}{' '}
@@ -163,6 +165,15 @@ function SpanList({
   const id = useId()
   const list = useVirtualList(spans.length, rowPx, cursor)
   const path = useMemo(() => computeCriticalPath(reader, spans), [reader, spans])
+  const waiting = useMemo(
+    () =>
+      new Set(
+        spans.filter(
+          ({ kind, row }) => kind === 'statement' && listBlockRows(reader, row).length > 0,
+        ),
+      ),
+    [reader, spans],
+  )
   const toPercent = (timeUs: number) =>
     `${(Math.max(0, Math.min(1, (timeUs - fromUs) / (toUs - fromUs))) * 100).toFixed(3)}%`
   const handleKeyDown = (event: KeyboardEvent) => {
@@ -197,6 +208,7 @@ function SpanList({
                 current={index === cursor}
                 top={(index - list.top) * rowPx - list.offsetPx}
                 lane={reader.lane(span.lane).name}
+                hasLockWait={waiting.has(span)}
                 color={colors(span.lane)}
                 left={toPercent(span.fromUs)}
                 right={toPercent(span.toUs ?? toUs)}
@@ -239,6 +251,7 @@ function SpanLine(props: {
   current: boolean
   top: number
   lane: string
+  hasLockWait: boolean
   color: string
   left: string
   right: string
@@ -278,6 +291,7 @@ function SpanLine(props: {
             {span.rpcStatus ?? span.httpStatus}
           </span>
         )}
+        {props.hasLockWait && <span className="span-status">{t('marks.lockWait')}</span>}
         <span className="hidden-text">
           {span.kind} {span.failed && t('waterfall.failed')}
           {criticalUs > 0 &&

@@ -7,6 +7,7 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { thrownOperand } from '../../../app/model/protocol/step-recording.ts'
 import { EventKind } from '../../../app/model/trace/format.ts'
 import { readHttpResponse } from '../../../app/model/trace/http-rows.ts'
+import { findLongestBlock, listBlockRows } from '../../../app/model/trace/lock-waits.ts'
 import {
   findMessageSendRow,
   findRequestRow,
@@ -18,10 +19,12 @@ import { describeEventDetail } from '../../../app/model/trace/text/describe-even
 import { formatDuration, formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { isClientRequest } from '../../workspace/current-run/clients.ts'
+import { formatBlockEvent } from '../../workspace/current-run/lock-wait-text.ts'
 import { shorten } from '../../workspace/current-run/request-name.ts'
 import { nameMachine } from './step-text.ts'
 
 const maxPhrases = 4
+const maxLockWaits = 2
 const maxValueLength = 48
 
 export const isFailure = (trace: TraceReader, row: number): boolean =>
@@ -125,6 +128,15 @@ function describeQueries(run: SteppedRun, queries: readonly StepQuery[]): string
     : t('trace.reads', { tables })
 }
 
+/** Describes the longest wait of each statement that has waited for a lock. */
+function describeLockWaits(trace: TraceReader, queries: readonly StepQuery[]): string[] {
+  const phrases = queries.flatMap(({ event, executed }) => {
+    const block = findLongestBlock(trace, listBlockRows(trace, event), executed)
+    return block ? t('trace.waitsForLock', { wait: formatBlockEvent(trace, block) }) : []
+  })
+  return [...new Set(phrases)].slice(0, maxLockWaits)
+}
+
 /** The function must receive the visits in order, because it notices repeated messages. */
 export function createVisitDescriber(
   run: SteppedRun,
@@ -208,6 +220,7 @@ export function createVisitDescriber(
     const shown = describesEnd ? (own.at(-1) ?? last) : findMainStep(run, route, stops)
     const { file, line } = steps.site(shown)
     if (phrases.length === 0) phrases.push(t('trace.runs', { file, line }))
+    phrases.unshift(...describeLockWaits(trace, queries))
     const waitUs =
       kind === 'start' && step === first ? trace.time(span) - trace.time(trace.parent(span)) : 0
     if (waitUs > 0) phrases.unshift(t('trace.queued', { duration: formatDuration(waitUs) }))

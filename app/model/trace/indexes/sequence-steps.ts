@@ -74,7 +74,7 @@ const flagByKind: readonly number[] = (() => {
     EventKind.commitOffset,
   ])
   assign(SequenceStepFilterFlag.messages, [EventKind.chunk, EventKind.read])
-  assign(SequenceStepFilterFlag.statements, [EventKind.execute, EventKind.refuse])
+  assign(SequenceStepFilterFlag.statements, [EventKind.block, EventKind.execute, EventKind.refuse])
   assign(SequenceStepFilterFlag.logs, [EventKind.log, EventKind.notification])
   assign(SequenceStepFilterFlag.state, [EventKind.state, EventKind.count])
   assign(SequenceStepFilterFlag.time, [

@@ -2,7 +2,7 @@
 import type { NameChange } from '../../../model/lab/name-changes.ts'
 import type { EventView, Run } from '../../../model/sdk/orrery.d.ts'
 
-const sqlEventKinds = ['query', 'execute', 'rows', 'refuse']
+const sqlEventKinds = ['query', 'block', 'execute', 'rows', 'refuse']
 
 export const selectNames = (names: readonly NameChange[], kind: NameChange['kind']): NameChange[] =>
   names.filter((change) => change.kind === kind)

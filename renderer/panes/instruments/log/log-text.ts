@@ -22,7 +22,7 @@ const labeledKinds = [
   ...(['fail', 'reject', 'refuse', 'nack', 'requeue', 'deadLetter', 'uncaught', 'limit'] as const),
   ...(['crash', 'exit', 'restart', 'launch', 'drain', 'stop', 'disconnect', 'connect'] as const),
   ...(['drop', 'duplicate', 'delay', 'partition', 'heal', 'pause', 'unpause'] as const),
-  ...(['slow', 'unslow', 'skew'] as const),
+  ...(['slow', 'unslow', 'skew', 'block'] as const),
 ]
 /** The text of these events starts with the method or the queue instead of an arrow. */
 const failureKinds = new Set<number>([
@@ -44,6 +44,8 @@ function getLabel(trace: TraceReader, row: number): string {
   const kind = labeledKinds.find((labeled) => labeled === name)
   if (kind === undefined) return formatEventKind(trace, row)
   const peer = trace.lane(trace.peer(row)).name
+  if (kind === 'delay' && trace.kind(trace.parent(row) || row) === EventKind.query)
+    return t('log.commitDelayed')
   return kind === 'reject' && peer !== '' ? t('log.callFailed', { peer }) : t(`log.kinds.${kind}`)
 }
 

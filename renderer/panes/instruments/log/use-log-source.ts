@@ -35,10 +35,11 @@ const codeKinds = new Set<number>([
   EventKind.nack,
 ])
 
-/** The source of a failed call or query is the statement that sent it. */
+/** The source of a failed call, or of a failed or waiting query, is the statement that sent it. */
 function findCausingRow(trace: TraceReader, row: number): number {
   if (trace.kind(row) === EventKind.reject) return findRequestRow(trace, row) || row
-  if (trace.kind(row) === EventKind.refuse) return findStatementRow(trace, row) || row
+  if (trace.kind(row) === EventKind.refuse || trace.kind(row) === EventKind.block)
+    return findStatementRow(trace, row) || row
   return row
 }
 

@@ -60,6 +60,7 @@ const marksByKind = new Map<
   [EventKind.log, { glyph: 'dash', labelKey: 'log', failed: false }],
   [EventKind.state, { glyph: 'diamond', labelKey: '', failed: false }],
   [EventKind.count, { glyph: 'diamond', labelKey: 'metric', failed: false }],
+  [EventKind.block, { glyph: 'bars', labelKey: 'lockWait', failed: false }],
   [EventKind.sleep, { glyph: 'bars', labelKey: 'sleep', failed: false }],
   [EventKind.wake, { glyph: 'dot', labelKey: 'wake', failed: false }],
   [EventKind.work, { glyph: 'bars', labelKey: 'work', failed: false }],

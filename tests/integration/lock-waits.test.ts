@@ -1,0 +1,121 @@
+/** Tests that a statement that waits names the lock and its holder, wherever a run is shown. */
+import { afterAll, expect, test } from 'vitest'
+import { writeOtlpTrace } from '../../app/analysis/formats/otlp-trace.ts'
+import { formatStory } from '../../app/analysis/story/format-story.ts'
+import { tellStory } from '../../app/analysis/story/tell-story.ts'
+import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import { EventKind } from '../../app/model/trace/format.ts'
+import { findLongestBlock, listBlockRows } from '../../app/model/trace/lock-waits.ts'
+import type { TraceReader } from '../../app/model/trace/reader.ts'
+import { describeEvent } from '../../app/model/trace/text/describe-event.ts'
+import { createProgramSpec } from '../libraries/run-program.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { runWithTrace } from '../support/traced-run.ts'
+
+const supervisor = createRealSupervisor()
+afterAll(() => supervisor.close())
+
+const update = `await tx.query('update accounts set balance = balance + 1 where id = 1')`
+
+/** Runs each body in the transaction of one request. The requests arrive 100 ms apart. */
+async function run(bodies: readonly string[], options: Partial<RunSpec> = {}) {
+  const code = `import { db, handle, sleep } from 'orrery'
+await db.migrate('create table accounts (id int primary key, balance int); insert into accounts values (1, 0), (2, 0)')
+const bodies = [${bodies.map((body) => `async (tx) => { ${body} }`).join(', ')}]
+handle('go', (n) => db.transaction(bodies[n - 1] ?? (async () => {})))`
+  const spec = createProgramSpec({ 'app.ts': code }, '{ app: { database: true } }', 3_000)
+  const { done, trace } = await runWithTrace(supervisor, { ...spec, ...options, history: true })
+  expect(done.result.error).toBeNull()
+  const tell = (event: number) =>
+    formatStory(tellStory({ ...done, trace }, { event, because: 'account 1 is wrong' })).join('\n')
+  return { trace, tell, result: done.result }
+}
+
+const listRows = (trace: TraceReader, kind: number): number[] =>
+  Array.from({ length: trace.count }, (_, at) => at + 1).filter((row) => trace.kind(row) === kind)
+
+/** Describes each wait without its times. The requests are numbered from 1. */
+function describeWaits(trace: TraceReader): string[] {
+  const begins = listRows(trace, EventKind.query).filter((row) => trace.name(row) === 'begin')
+  const toNumber = (request: number) =>
+    begins.findIndex((row) => trace.request(row) === request) + 1
+  return listRows(trace, EventKind.block).map((row) => {
+    const text = describeEvent(trace, row)
+      .replace(/ at [\d.]+ ms/, '')
+      .replace(/#(\d+)/, (_, request) => String(toNumber(Number(request))))
+    return `${toNumber(trace.request(row))}: ${text}`
+  })
+}
+
+test('names the holder of a row, even for a statement that is second in line', async () => {
+  const { trace } = await run([`${update}; await sleep(500)`, `${update}; await sleep(50)`, update])
+  expect(describeWaits(trace)).toEqual([
+    '2: app block waits for a row lock in accounts, held by the transaction that app began (request 1)',
+    '3: app block waits for a row lock in accounts, held by the transaction that app began (request 1)',
+    '3: app block waits for a row lock in accounts, held by the transaction that app began (request 2)',
+  ])
+  const [, first, second] = listRows(trace, EventKind.block)
+  expect(trace.name(trace.value(first!))).toBe('begin')
+  const blocks = listBlockRows(trace, trace.parent(first!))
+  expect(blocks).toEqual([first, second])
+  const execution = listRows(trace, EventKind.execute).find(
+    (row) => trace.parent(row) === trace.parent(first!),
+  )
+  expect(findLongestBlock(trace, blocks, execution!)).toBe(first)
+})
+
+test('tells the holder of a table lock from a statement that is only ahead in its queue', async () => {
+  const read = `await tx.query('select * from accounts')`
+  const lock = `await tx.query('lock table accounts')`
+  const { trace } = await run([`${read}; await sleep(500)`, lock, read])
+  expect(describeWaits(trace)).toEqual([
+    '2: app block waits for a table lock on accounts, held by the transaction that app began (request 1)',
+    '3: app block waits for a table lock on accounts, queued behind the transaction that app began (request 2)',
+  ])
+})
+
+test('names the key of an advisory lock, and counts those that share it', async () => {
+  const share = `await tx.query('select pg_advisory_xact_lock_shared(7)'); await sleep(500)`
+  const { trace } = await run([share, share, `await tx.query('select pg_advisory_xact_lock(7)')`])
+  expect(describeWaits(trace)).toEqual([
+    '3: app block waits for the advisory lock 7, held by the transaction that app began and 1 more (request 1)',
+  ])
+})
+
+test('an exported span has an event for the wait of its statement', async () => {
+  const { trace, result } = await run([`${update}; await sleep(500)`, update])
+  const info = { ...result, lab: 'program', variant: 'pattern', seed: 1, knobs: {} }
+  const { resourceSpans } = JSON.parse([...writeOtlpTrace(trace, info)].join(''))
+  const spans: { events?: { name: string }[] }[] = resourceSpans.flatMap(
+    ({ scopeSpans }: { scopeSpans: { spans: unknown[] }[] }) => scopeSpans[0]!.spans,
+  )
+  const waiting = spans.filter(({ events }) => events?.some(({ name }) => name === 'block'))
+  expect(waiting).toHaveLength(1)
+  expect(JSON.stringify(waiting)).toMatch(/update accounts.*waits for a row lock in accounts/)
+})
+
+test('records no wait for transactions on different rows', async () => {
+  const { trace } = await run([`${update}; await sleep(500)`, update.replace('id = 1', 'id = 2')])
+  expect(describeWaits(trace)).toEqual([])
+})
+
+test('the history of a deadlock calls each holder by its letter', async () => {
+  const other = update.replace('id = 1', 'id = 2')
+  const { trace, tell } = await run([
+    `${update}; await sleep(150); ${other}`,
+    `${other}; ${update}`,
+  ])
+  const history = tell(listRows(trace, EventKind.refuse)[0]!)
+  expect(history).toMatch(
+    / B app: .*deadlock.*row lock in accounts, held by the transaction that A /,
+  )
+})
+
+test('a history says for how long a fault delays a commit', async () => {
+  const holds = [{ table: 'accounts', nth: 1, forMs: 40 }]
+  const faults = [{ kind: 'overlap', target: 'database/app', holds }] as const
+  const { trace, tell } = await run([update], { faults })
+  expect(tell(listRows(trace, EventKind.delay)[0]!)).toContain(
+    'A fault delays the commit by 40 ms, so the transaction stays open.',
+  )
+})
