@@ -214,7 +214,7 @@ export default [
       'Why could this export still miss a new payment in a database that runs concurrent transactions?',
     hint: 'The query states its direction twice, in `where` and in `order by`. New payments have higher IDs than existing ones.',
     answer:
-      'PostgreSQL assigns an ID when a row is inserted, but the row becomes visible only when its transaction commits. If payment 205 commits after the reader has received payment 206, the cursor has already passed it. This lab runs one transaction at a time, so that cannot happen here. A consumer that needs every new row should read a feed in commit order, such as change data capture.',
+      'PostgreSQL assigns an ID when a row is inserted, but the row becomes visible only when its transaction commits. If payment 205 commits after the reader has received payment 206, the cursor has already passed it. In this lab, each insert commits before the next one begins, so the run does not show this. A consumer that needs every new row should read a feed in commit order, such as change data capture.',
     scenario: 'sales',
     editable: ['payments.ts'],
     suspends: ['pages-continue-list'],

@@ -160,9 +160,9 @@ function listTransactions(run: Run) {
 }
 
 /**
- * Finds transactions that insert a ticket without protection. The embedded database runs one
- * transaction at a time, so a missing lock is visible only in the SQL. This test is limited to the
- * trials in which statements wait for the database together.
+ * Finds transactions that insert a ticket without protection. A missing lock does harm only with
+ * rare timing, so this test looks for it in the SQL. It is limited to the trials in which
+ * statements wait for the database together.
  */
 function findUnprotectedWrites(
   run: Run,
@@ -195,7 +195,7 @@ const findUnlockedWrites = (run: Run) =>
       run,
       readsTermUnderLock,
       'the transaction that inserts a ticket did not lock the leadership row against updates ' +
-        'when it read the term, so on a PostgreSQL server an election could commit before it',
+        'when it read the term, so an election could commit before it',
     ),
   )
 
@@ -215,7 +215,7 @@ function findRacingInserts(run: Run) {
     findUnprotectedWrites(
       run,
       hasLookupUnderLock,
-      'on a PostgreSQL server, two concurrent writes could both insert a ticket for this buyer; ' +
+      'two concurrent writes could both insert a ticket for this buyer; ' +
         'expected a unique constraint, or a lookup after an exclusive lock on a row that exists',
     ),
   )
@@ -504,7 +504,7 @@ export default [
       },
       {
         id: 'one-ticket-per-buyer',
-        text: '`tickets` has at most one row per buyer, even if two writes arrive together. Enforce this with a unique constraint or an exclusive database lock, because transactions overlap on a PostgreSQL server.',
+        text: '`tickets` has at most one row per buyer, even if two writes arrive together. Enforce this with a unique constraint or an exclusive database lock, because transactions can overlap.',
         checks: ['completed-purchases', 'stored-seat'],
       },
       {

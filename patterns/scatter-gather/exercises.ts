@@ -412,7 +412,7 @@ export default [
     ),
     equivalentMutants: {
       'report.ts respond-early await pool.query(update reports set closed = true':
-        'The embedded database executes statements in order, so the following select still sees the update. With a connection pool, the handler must wait for the update.',
+        'The simulated database executes one statement at a time, so the following select still sees the update. A server can execute both at once, so the handler must wait for the update.',
     },
   }),
 ]

@@ -2,8 +2,8 @@ import { db, log, metric, state } from 'orrery'
 
 // This table represents an append-only file on the pod's shared volume, and `position`
 // represents the file offset. Other containers can read it but cannot change it.
-// Lines become visible in order, as in a file, because this database runs one transaction at a
-// time. On a server with concurrent writers, a lower position can commit after a higher one.
+// Lines become visible in order, as in a file, because each insert here commits before the next
+// begins. If inserts run in parallel, a lower position can commit after a higher one.
 await db.migrate(`
   create table log_lines (
     position bigint generated always as identity primary key,
