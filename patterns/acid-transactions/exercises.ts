@@ -235,8 +235,8 @@ export default [
       { scenario: 'two-shifts', seeds: 4 },
       { ...slowDatabase, scenario: 'two-shifts' },
       // The pause begins while the first transaction is open.
-      databasePause(102.2, 600),
-      { ...databaseOutage(102.6, 1_500), scenario: 'two-shifts' },
+      databasePause(101.1, 600),
+      { ...databaseOutage(101.5, 1_500), scenario: 'two-shifts' },
     ],
     skip: skipScenarios(...ticketScenarios, ...bankScenarios),
     check: always(

@@ -78,8 +78,6 @@ export default lab({
     bank: { database: 'main', replicas, restartAfterMs: 300 },
     rota: { database: 'main', replicas, restartAfterMs: 300 },
   },
-  // With `sessions`, the database is a PostgreSQL server, so transactions overlap.
-  database: { sessions: 10 },
   env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', PRICING_URL: 'http://pricing:3000' },
   links: [{ from: '*', to: '*', latencyMs: [0.1, 0.3] }],
   knobs: {
@@ -116,8 +114,8 @@ export default lab({
         'The bank service crashes between the debit and the credit of a transfer and restarts 300 ms later. Add up the balances, which start at a total of 300.',
       endMs: 1_500,
       load: [transfers(10, (_n, chance) => chance.integer(5, 10))],
-      // After three session settings, this statement is a credit with or without a transaction.
-      faults: [crash('bank').before('query', 14)],
+      // This statement is a credit with or without a transaction.
+      faults: [crash('bank').before('query', 11)],
       variant: 'two-steps',
     }),
     overdraft: scenario({

@@ -31,7 +31,9 @@ interface Statement {
   rowCount: number
   rows: Record<string, unknown>[]
   errorCode: string | undefined
-  hasWaited: boolean
+  /** The event at which it began to wait for a lock, if it did. */
+  blockEvent: number | undefined
+  isSlow: boolean
 }
 
 interface Client {
@@ -40,9 +42,8 @@ interface Client {
   statements: Statement[]
 }
 
-/** A statement that takes longer than this to reach its rows has waited. */
+/** If a fault slows the database, a statement that takes longer than this is drawn as waiting. */
 const maxTransitMs = 0.25
-const deadlockTimeoutMs = 1_000
 const errorNames: Record<string, string> = {
   '40001': 'conflict',
   '40P01': 'deadlock',
@@ -50,7 +51,7 @@ const errorNames: Record<string, string> = {
   '23505': 'duplicate',
 }
 
-/** The trace records no locks, so this table states what each original statement does. */
+/** The trace records only waits for locks, so this table states what each statement does. */
 const originalActions = new Map<string, Action>([
   ['begin', 'begin'],
   ['commit', 'commit'],
@@ -88,6 +89,7 @@ function listClients(
     new Map(kinds.flatMap((kind) => run.events(kind)).map((e) => [run.parentOf(e.event), e]))
   const [executions, results] = [byParent('execute'), byParent('rows', 'refuse')]
   const findResult = (query: number) => results.get(executions.get(query)?.event ?? query)
+  const blocks = Map.groupBy(run.events('block'), ({ event }) => run.parentOf(event))
   const queries = run.events('query')
   const toArray = (value: unknown) => (Array.isArray(value) ? value : [])
   return listRequests(run).map((call, index) => ({
@@ -98,9 +100,7 @@ function listClients(
       .map((query, position, own) => {
         const execution = executions.get(query.event)
         const result = findResult(query.event)
-        // The trace records the wait for the deadlock check after the execution.
-        const isLate = execution && result && result.atMs - execution.atMs >= deadlockTimeoutMs
-        const effect = isLate ? result : (execution ?? result)
+        const effect = execution ?? result
         // Without `await`, a statement first waits for the previous one on its connection.
         const previous = own[position - 1] && findResult(own[position - 1]!.event)
         const isQueued =
@@ -120,7 +120,8 @@ function listClients(
           rowCount,
           rows,
           errorCode: result?.kind === 'refuse' ? String(result.payload?.code) : undefined,
-          hasWaited: (effect?.atMs ?? run.endMs) - sent.atMs > maxTransitMs,
+          blockEvent: blocks.get(query.event)?.[0]?.event,
+          isSlow: (effect?.atMs ?? run.endMs) - sent.atMs > maxTransitMs,
         }
       }),
   }))
@@ -130,7 +131,6 @@ function listClients(
 function listPhases(run: ViewRun, { name: client, call, statements }: Client): HistoryPhase[] {
   const getMs = (event?: number) => (event === undefined ? call.endMs : run.timeOf(event))
   const hasSlowDatabase = [...run.events('pause'), ...run.events('slow')].length > 0
-  const waitLabel = hasSlowDatabase ? 'waits for the database' : 'waits for the lock'
   const locks: HistoryPhase[] = []
   let state: 'outside' | 'open' | 'locked' = 'outside'
   for (const [index, statement] of statements.entries()) {
@@ -140,7 +140,9 @@ function listPhases(run: ViewRun, { name: client, call, statements }: Client): H
     const isLocking = (action === 'write' || action === 'lock') && rowCount > 0
     if (state !== 'open' || !isLocking || event === undefined) continue
     state = 'locked'
-    const endMs = getMs(statements.slice(index).find(isEnd)?.event)
+    // An error aborts the transaction, which releases its locks before the rollback arrives.
+    const end = statements.slice(index).find((later) => isEnd(later) || later.errorCode)
+    const endMs = getMs(end?.event)
     locks.push({ event, client, style: 'lock', label: 'holds a row lock', endMs })
   }
   const quotes = run
@@ -152,11 +154,14 @@ function listPhases(run: ViewRun, { name: client, call, statements }: Client): H
       const isLocked = locks.some((lock) => lock.event < event && getMs(event)! < lock.endMs!)
       return { event, client, style: isLocked ? 'lock' : 'work', label: 'price quote', endMs }
     }),
-    ...statements
-      .filter(({ hasWaited }) => hasWaited)
-      .map(({ sentEvent, event }): HistoryPhase => {
-        return { event: sentEvent, client, style: 'wait', label: waitLabel, endMs: getMs(event) }
-      }),
+    ...statements.flatMap(({ sentEvent, blockEvent, isSlow, event }): HistoryPhase | [] => {
+      const wait = { client, style: 'wait', endMs: getMs(event) } as const
+      if (blockEvent !== undefined)
+        return { ...wait, event: blockEvent, label: 'waits for the lock' }
+      return hasSlowDatabase && isSlow
+        ? { ...wait, event: sentEvent, label: 'waits for the database' }
+        : []
+    }),
   ]
 }
 
@@ -336,9 +341,11 @@ function describeTransfers(run: ViewRun): HistoryData {
   }))
   const requestedRows = clients.flatMap(({ name: client, statements }) =>
     statements
-      .filter(({ action, isOriginal, hasWaited }) => hasWaited && isOriginal && action === 'write')
-      .map(({ sentEvent: event, params }) => ({
-        event,
+      .filter(
+        ({ action, isOriginal, blockEvent }) => blockEvent && isOriginal && action === 'write',
+      )
+      .map(({ blockEvent, params }) => ({
+        event: blockEvent!,
         client,
         label: `needs ${capitalize(String(params.find((param) => parties.includes(param)) ?? 'a row'))}`,
       })),
@@ -522,8 +529,12 @@ export default [
           'Each transfer was committed before it was confirmed, so none is lost.',
         ),
       ],
-      'crossing/any-order': () => [
+      'crossing/any-order': (run) => [
         caption(0, 'Each transfer holds the lock on its payer and waits for the other’s lock.'),
+        caption(
+          run.events('refuse')[0]!.event,
+          'After 1 s, the transfer that waited first finds the cycle and fails, which frees its lock.',
+        ),
       ],
       'crossing/pattern': () => [
         caption(0, 'The transfers lock their accounts in the same order, so they take turns.'),

@@ -3,7 +3,6 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -18,7 +17,6 @@ export default lab({
     bank: { database: 'main' },
   },
   env: { PORT: '3000', DATABASE_URL: 'postgres://localhost', PRICING_URL: 'http://pricing:3000' },
-  database: { sessions: 4 },
   knobs: { checkMs: { about: 'Duration of a quote', unit: 'ms', min: 0, max: 50, default: 10 } },
   scenarios: {
     test: scenario({
@@ -92,9 +90,7 @@ async function runSteps(service: string, steps: string) {
   }
 }
 
-const describeOnServer = describe.skipIf(installedPostgresBinaries === null)
-
-describeOnServer('acid-transactions', { timeout: 120_000 }, () => {
+describe('acid-transactions', { timeout: 120_000 }, () => {
   test('confirms a repeated transfer and rejects another transfer with its ID', async () => {
     const { outcomes, balances } = await runSteps(
       'bank',

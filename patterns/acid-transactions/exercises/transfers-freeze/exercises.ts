@@ -33,7 +33,7 @@ export default [
     }),
     incident: {
       hints: [
-        'Follow the first slow transfer in **Trace**, and find the statement at which it waits. Then look for other requests that are in progress at that time.',
+        'Follow the first slow transfer in **Trace**, and find the statement at which it waits. Then look at the request that is ahead of it, and find out what that request waits for.',
         'Two requests of the staff are in progress. Transfers stay fast during the first one, and they stop when the second one arrives. All of them continue when the first one ends.',
         'The report holds a read lock on `accounts`, and `alter table` waits for an exclusive lock. PostgreSQL queues every later query on that table behind the waiting statement.',
       ],

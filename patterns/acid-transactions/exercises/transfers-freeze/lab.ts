@@ -34,7 +34,6 @@ const createRun = (months: number, name: string, loadEndMs: number) => ({
 
 export default lab({
   services: { bank: { database: true } },
-  database: { sessions: 16 },
   env: { PORT: '3000', DATABASE_URL: 'postgres://localhost' },
   links: [{ from: '*', to: '*', latencyMs: [0.1, 0.3] }],
   scenarios: {
