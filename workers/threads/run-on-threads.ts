@@ -64,11 +64,6 @@ async function runParts(
   post: PostMessage,
 ): Promise<RunOutcome> {
   const startedAt = performance.now()
-  if (inputs.definition.spec.database?.sessions !== undefined) {
-    const message =
-      'This lab requires a PostgreSQL server, which is not supported on real threads. Run the lab in the simulation instead.'
-    return buildStartFailureReport(spec, { code: 'lab', message }, startedAt)
-  }
   const plans = host.planDatabases(inputs)
   if (isRunProblem(plans)) return buildStartFailureReport(spec, plans, startedAt)
   // As in the simulation, migrations are applied before the clock starts.
