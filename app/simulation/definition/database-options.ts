@@ -24,6 +24,8 @@ const durationOptions = [
 /** Returns the message for the first invalid option, or null. */
 export function findDatabaseOptionProblem({ database }: LabSpec): string | null {
   const options = database ?? {}
+  if ('overlapsRoundTrips' in options)
+    return 'database.overlapsRoundTrips is not an option, because a database always executes other statements while a transaction waits for its client. Remove it.'
   const { sessions = 1, maxConnections = 1, storageKb = 1 } = options
   if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions)
     return `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
