@@ -45,6 +45,8 @@ export interface JobContext extends DatabaseActorOptions {
 
 export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
 
+/** The key of the advisory lock under which a service's migrations run one at a time. */
+const migrationLockKey = "hashtext('orrery.migrate'), hashtext(session_user)"
 const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 
 /** Executes the jobs of one connection and computes their virtual cost. */
@@ -309,12 +311,24 @@ export class JobExecutor {
   }
 
   *#migrate(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
-    const { applied, costs } = this.#context
+    const connection = this.#connection
+    const { applied } = this.#context
     const key = getMigrationKey(job.session.service, job.sql)
-    if (applied.has(key)) {
-      job.result = { rows: [], rowCount: 0 }
+    job.result = { rows: [], rowCount: 0 }
+    if (applied.has(key)) return []
+    // Another connection can have begun the same migration and be waiting for a lock.
+    yield* connection.control(`select pg_advisory_lock(${migrationLockKey})`)
+    if (connection.response.error !== null) {
+      fail(job, connection.response.error)
       return []
     }
+    const changes = applied.has(key) ? [] : yield* this.#applyMigration(job, key)
+    yield* connection.control(`select pg_advisory_unlock(${migrationLockKey})`)
+    return changes
+  }
+
+  *#applyMigration(job: DatabaseJob, key: string): PausableWork<readonly CommittedRowChange[]> {
+    const { applied, costs } = this.#context
     yield* this.#connection.script(job.sql)
     if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
     this.#copyResponse(job)
