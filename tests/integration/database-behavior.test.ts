@@ -1,8 +1,6 @@
-/** Services observe PostgreSQL's behavior on both database backends, in real lab processes. */
+/** Services observe PostgreSQL's behavior in real lab processes. */
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { sqlWarningMessages } from '../../app/simulation/postgres/sql/sql-warnings.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
@@ -12,7 +10,7 @@ const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 interface Setup {
-  /** The size of each instance's pool. Without it, the lab uses the embedded database. */
+  /** The size of each instance's pool. */
   readonly sessions?: number | undefined
   readonly replicas?: number
   readonly faults?: string
@@ -31,7 +29,7 @@ handle('go', async () => {
 /** Runs `code` in one request for each instance. */
 async function run(
   code: string,
-  { sessions, replicas = 1, faults = '', endMs = 3_000, host }: Setup,
+  { sessions, replicas = 1, faults = '', endMs = 3_000, host }: Setup = {},
 ) {
   const files = {
     'lab.ts': `import { burst, crash, lab, scenario } from 'orrery'
@@ -81,12 +79,7 @@ const abandonedTransaction = `
   log('updated')
   log(await abandoned)`
 
-const backends = [
-  { backend: 'embedded', sessions: undefined },
-  ...(installedPostgresBinaries === null ? [] : [{ backend: 'server', sessions: 2 }]),
-]
-
-describe.each(backends)('$backend database', ({ sessions }) => {
+describe('statements and sessions', () => {
   test('statement_timeout cancels a statement in virtual time and rolls it back', async () => {
     const {
       logs,
@@ -108,7 +101,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       log(await outcome(db.query('select pg_sleep(0.2)')), await value('show statement_timeout'))
       log(await outcome(db.query("set lock_timeout = 'soon'")))
       log(await outcome(db.query("select set_config('lock_timeout', 'soon', false)")))`,
-      { sessions },
     )
     expect(logs).toEqual([
       '[{"statement_timeout":"100ms"}]',
@@ -130,7 +122,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       log(await outcome(db.query('select pg_sleep(0.1)')))
       await db.query('select hurry()')
       log(await outcome(db.query('select pg_sleep(0.1)')))`,
-      { sessions },
     )
     expect(logs).toEqual(['ok', '57014'])
   })
@@ -140,13 +131,12 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       `await db.query('do $$ begin set statement_timeout = 1; end $$')
       await db.query("select set_config('idle_session_timeout', '1', false)")
       log(await value('select count(*)::int from generate_series(1, 300000)'))`,
-      { sessions },
     )
     expect(logs).toEqual(['300000'])
   })
 
   test('idle_in_transaction_session_timeout releases the locks of a transaction', async () => {
-    const { logs, values } = await run(abandonedTransaction, { sessions })
+    const { logs, values } = await run(abandonedTransaction)
     expect([logs, values]).toEqual([['updated', 'resumed', '25P03'], [2]])
   })
 
@@ -157,7 +147,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
         for (let i = 0; i < 5; i++) await tx.query('update t set v = v + 1 from pg_sleep(0.03)')
       })))
       log(await value('show transaction_timeout'))`,
-      { sessions },
     )
     expect([logs, values]).toEqual([['25P04', '0'], [1]])
   })
@@ -167,7 +156,7 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       `const id = await value('insert into t default values returning id')
       await sleep(50)
       log(id === await value("select currval('t_id_seq')::int"), id === await value('select lastval()::int'))`,
-      { sessions, replicas: 2 },
+      { replicas: 2 },
     )
     expect([logs, runWarnings]).toEqual([['true true', 'true true'], []])
   })
@@ -175,7 +164,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
   test('now() in a migration does not survive a round trip through a Date', async () => {
     const { logs } = await run(
       `log((await db.query('select from t where at > $1', [await value('select at from t')])).rowCount)`,
-      { sessions },
     )
     expect(logs).toEqual(['1'])
   })
@@ -187,7 +175,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
         const result = await value(\`with w as (\${inner}) select v from w\`)
         log(result, (performance.now() - start).toFixed(1))
       }`,
-      { sessions },
     )
     expect(logs).toEqual(['1 0.4', '2 1.2'])
   })
@@ -197,7 +184,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
       `await db.query('insert into t (v) values (2)')
       await db.query('vacuum t')
       log(await value("select relallvisible from pg_class where relname = 't'"))`,
-      { sessions },
     )
     expect(logs).toEqual(['1'])
   })
@@ -220,7 +206,6 @@ describe.each(backends)('$backend database', ({ sessions }) => {
         await outcome(db.query('update t set v = 3'))
       }`,
         {
-          sessions,
           replicas: 2,
           faults: `crash('shop#2').at(${atMs}), crash('database/shop').at(500, { restartAfterMs: 50 })`,
         },
@@ -235,7 +220,7 @@ test('timeouts also expire on the threads host', async () => {
   expect(logs).toContain('25P03')
 })
 
-describe.skipIf(installedPostgresBinaries === null)('server database', () => {
+describe('concurrent sessions', () => {
   test('statement_timeout counts a lock wait and the work after it together', async () => {
     const { logs, values } = await run(
       `const limited = (sql) => outcome(db.transaction(async (tx) => {
@@ -254,13 +239,13 @@ describe.skipIf(installedPostgresBinaries === null)('server database', () => {
     expect([logs, values]).toEqual([['57014', '57014'], [3]])
   })
 
-  test('a timeout whose name is computed is disabled with a warning', async () => {
+  test('a timeout whose name is computed applies', async () => {
     const { logs, remarks: runWarnings } = await run(
       `await db.query("do $$ begin execute 'set lock_' || 'timeout = 1'; end $$")
       log(await value("select setting from pg_settings where name = 'lock_' || 'timeout'"))`,
       { sessions: 2 },
     )
-    expect([logs, runWarnings]).toEqual([['0'], [[6, sqlWarningMessages.computedTimeout]]])
+    expect([logs, runWarnings]).toEqual([['1'], []])
   })
 
   test.each([200, 3_000])('nested use of the pool gets one warning after %i ms', async (endMs) => {

@@ -1,7 +1,6 @@
 /** Tests the optional costs, the storage limit, and the read replicas of a lab's databases. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
@@ -32,13 +31,6 @@ async function run(options: string, code: string, lab: Lab = {}) {
   return outcome
 }
 
-const backends = [
-  { backend: 'the embedded database', sessions: '', tags: [] },
-  ...(installedPostgresBinaries
-    ? [{ backend: 'a server', sessions: 'sessions: 2,', tags: ['slow'] }]
-    : []),
-]
-
 describe('costs', () => {
   const free = 'linkMs: 0, statementMs: 0, rowMs: 0, commitMs: 0'
 
@@ -58,44 +50,42 @@ describe('costs', () => {
     expect(examined.texts).toEqual(['1', '1000'])
   })
 
-  test('round trips reduce the throughput unless they overlap', async () => {
+  test('round trips reduce the throughput only of a single session', async () => {
     const code = `const from = performance.now()
       await Promise.all(Array.from({ length: 20 }, () => db.transaction((tx) => tx.query('select 1'))))
       log(String(Math.round(performance.now() - from)))`
     const options = 'linkMs: 1, statementMs: 5, rowMs: 0'
-    expect((await run(options, code)).texts).toEqual([String(20 * (15 + 4) + 2)])
-    // The round trips of the last transaction delay no other statement.
-    const { texts } = await run(`${options}, overlapsRoundTrips: true`, code)
-    expect(texts).toEqual([String(20 * 15 + 4 + 2)])
+    const single = await run(`${options}, sessions: 1`, code)
+    expect(single.texts).toEqual([String(20 * (15 + 4) + 2)])
+    // Only the first and the last message travel while the database is idle.
+    expect((await run(options, code)).texts).toEqual([String(20 * 15 + 2)])
   })
 
-  for (const { backend, sessions, tags } of backends) {
-    test(`written rows and control statements have a cost on ${backend}`, { tags }, async () => {
-      const { texts } = await run(
-        `${sessions} ${free}, statementMs: 100, controlMs: 10, writtenRowMs: 1`,
-        `await time('update t set v = 0 where id <= 5')
+  test('written rows and control statements have a cost', async () => {
+    const { texts } = await run(
+      `${free}, statementMs: 100, controlMs: 10, writtenRowMs: 1`,
+      `await time('update t set v = 0 where id <= 5')
         await time('select add_many(7)')
         await time('with gone as (delete from t where id <= 3) select 1')
         await time((tx) => tx.query('savepoint s'))`,
-      )
-      expect(texts).toEqual(['105', '107', '103', '30'])
-    })
+    )
+    expect(texts).toEqual(['105', '107', '103', '30'])
+  })
 
-    test(`${backend} refuses to grow when it is full`, { tags }, async () => {
-      const { texts, result } = await run(
-        `${sessions} storageKb: 50`,
-        `const add = (client) => client.query("insert into notes values (repeat('x', 10000))")
+  test('a database refuses to grow when it is full', async () => {
+    const { texts, result } = await run(
+      'storageKb: 50',
+      `const add = (client) => client.query("insert into notes values (repeat('x', 10000))")
         for (let i = 0; i < 3; i++) log(await outcome(add(db)))
         log(await outcome(db.transaction(async (tx) => { await tx.query('delete from t'); await add(tx) })))
         log(await outcome(db.query('update t set v = 2 where id = 1')))
         log((await db.query('select count(*) || ' + "' ' || (select count(*) from t) as n from notes")).rows[0].n)
         await db.query('delete from notes')
         log(await outcome(add(db)))`,
-      )
-      expect(texts).toEqual(['ok', 'ok', '53100', '53100', 'ok', '2 1000', 'ok'])
-      expect(result.metrics['database/main.storageKb']?.value).toBeCloseTo(46, 0)
-    })
-  }
+    )
+    expect(texts).toEqual(['ok', 'ok', '53100', '53100', 'ok', '2 1000', 'ok'])
+    expect(result.metrics['database/main.storageKb']?.value).toBeCloseTo(46, 0)
+  })
 })
 
 describe('read replicas', () => {
@@ -125,11 +115,10 @@ describe('read replicas', () => {
     expect(result.metrics['database/main-replica-1.busyMs']?.count).toBeGreaterThan(0)
   })
 
-  for (const { backend, sessions, tags } of backends) {
-    test(`a replica of ${backend} converges to the same rows`, { tags }, async () => {
-      const { texts } = await run(
-        `${sessions} ${one}`,
-        `await db.query("insert into users (name) values ('o''neil \\\\ \\"x\\"'), (null)")
+  test('a replica converges to the same rows', async () => {
+    const { texts } = await run(
+      one,
+      `await db.query("insert into users (name) values ('o''neil \\\\ \\"x\\"'), (null)")
         await db.query("insert into posts select id, '{a,\\"b c\\"}', '[1]' from users, generate_series(1, 2)")
         await db.query('delete from users where id = 4')
         await db.query('delete from posts where ctid = (select min(ctid) from posts)')
@@ -151,11 +140,10 @@ describe('read replicas', () => {
           const [a, b] = [await db.query(sql), await db.queryReplica(sql)]
           log(a.rowCount + ' ' + (JSON.stringify(a.rows) === JSON.stringify(b.rows)))
         }`,
-        { hasSchema: true },
-      )
-      expect(texts).toEqual([1000, 0, 3, 5, 1, 1, 5].map((count) => `${count} true`))
-    })
-  }
+      { hasSchema: true },
+    )
+    expect(texts).toEqual([1000, 0, 3, 5, 1, 1, 5].map((count) => `${count} true`))
+  })
 
   test.each([
     ["crash('database/main-replica-1').at(200, { restartAfterMs: 600 })", '08001'],
@@ -232,6 +220,8 @@ describe('read replicas', () => {
 test.each([
   ['writtenRowMs: -1', 'database.writtenRowMs must be a finite, non-negative number, but is -1.'],
   ['storageKb: 0', 'database.storageKb must be a finite number greater than 0, but is 0.'],
+  ['overlapsRoundTrips: true', 'database.overlapsRoundTrips is not an option'],
+  ['maxConnections: 251', 'from 1 to 250, but is 251.'],
   ['readReplicas: 2', 'as in { main: 2 }, but is 2.'],
   ['readReplicas: { mian: 1 }', 'Valid names: main.'],
   ['readReplicas: { main: 9 }', 'must be an integer from 0 to 5, but is 9.'],

@@ -1,6 +1,5 @@
 /** Tests that ordinary code for a hot standby works on a read replica, or else causes a warning. */
 import { afterAll, expect, test } from 'vitest'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
@@ -102,8 +101,13 @@ const cases: readonly (readonly [name: string, code: string, expected: string])[
     `const [a, b] = [await pool.connect(), await pool.connect()]
     await a.query('begin'); await b.query('begin'); await a.query('set transaction isolation level repeatable read')
     for (let i = 0; i < 3; i++) { await write(); await sleep(300); await show(b, count); await show(a, count) }
-    await show(a, 'commit', count)`,
+    await show(a, 'commit', count); await b.query('commit')`,
     '1 1 2 1 3 1 COMMIT 3',
+  ],
+  [
+    'a connection of db.queryReplica keeps its settings',
+    `await show({ query: db.queryReplica }, "select set_config('work_mem', '7MB', false)", 'show work_mem')`,
+    '7MB 7MB',
   ],
   [
     'settings, savepoints, and errors belong to their session',
@@ -116,7 +120,7 @@ const cases: readonly (readonly [name: string, code: string, expected: string])[
   ],
 ]
 
-for (const options of ['', 'pageMs: 0.1', ...(installedPostgresBinaries ? ['sessions: 2'] : [])]) {
+for (const options of ['', 'pageMs: 0.1']) {
   test.each(cases)(`with { ${options} }, %s`, async (_, code, expected) => {
     expect(await run(code, { options })).toEqual([expected])
   })
@@ -150,7 +154,6 @@ test.each([
   ["await pool.query('select last_value from posts_id_seq')", 'sequences'],
   ["await db.query('table pg_stat_replication')", 'pg_stat_replication'],
   ["await db.query('set synchronous_commit = remote_apply')", 'asynchronous'],
-  ["await db.queryReplica('set work_mem = 100')", 'discards a setting'],
   ["await db.query('do $$ begin refresh materialized view totals; end $$')", 'DO block'],
   ["await outcome(db.query('do $$ begin exception when others then null; end $$'))", 'EXCEPTION'],
   [

@@ -1,8 +1,7 @@
 /** Tests the costs and limits of metered services and of a broker with limited capacity. */
-import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
 import type { MeterSpec } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
@@ -96,16 +95,14 @@ handle('go', async () => {
   })
 })
 
-const databaseKinds = ['', 'sessions: 4']
-const createDatabaseLab = (kind: string) => ({
+const createDatabaseLab = (options = '') => ({
   api: "database: 'main'",
-  options: `database: { linkMs: 1, statementMs: 6, rowMs: 0, commitMs: 10, ${kind} },`,
+  options: `database: { linkMs: 1, statementMs: 6, rowMs: 0, commitMs: 10, ${options} },`,
 })
 const table = "await db.migrate('create table t (n int)')\n"
 
-describe.each(databaseKinds)('databases { %s }', (kind) => {
-  beforeEach(({ skip }) => skip(kind !== '' && installedPostgresBinaries === null))
-  const lab = createDatabaseLab(kind)
+describe('databases', () => {
+  const lab = createDatabaseLab()
 
   test('charges for statements and commits, and waits for the standby', async () => {
     const code = `import pg from 'pg'
@@ -142,16 +139,16 @@ await time('db', "select 'unlogged' as temp")`
   })
 })
 
-test('lets a retry wait for the first attempt, but still reports a real deadlock', async () => {
+test('runs a retry beside the first attempt, and a nested query on another connection', async () => {
   const code = `handle('slow', async () => { await db.transaction(() => sleep(1500)) })
-handle('nested', () => db.transaction(() => db.query('select 1')).catch((error) => error.code))`
+handle('nested', () => db.transaction(() => db.query('select 1')).then(() => 'ok'))`
   const client = `await Promise.all([time('slow'), sleep(100).then(() => time('slow'))])
 await time('nested')`
-  const { texts } = await run(code, {}, { ...createDatabaseLab(''), client })
-  expect(texts).toEqual(['1516', '2930', '1018 25001'])
+  const { texts } = await run(code, {}, { ...createDatabaseLab(), client })
+  expect(texts).toEqual(['1516', '1516', '24 ok'])
 })
 
-describe.each(databaseKinds)('partitions { %s }', (kind) => {
+describe('partitions', () => {
   test('delays statements, results, and publishes of one instance until they heal', async () => {
     const code = `handle('query', async () => { await db.query('select 1') })
 handle('publish', () => publish('news', {}))`
@@ -161,7 +158,7 @@ await sleep(2000 - performance.now()); await time('publish'); await time('publis
     const faults = `partition('api#1', 'database/main').from(50).until(400),
 partition('database/main', 'api').from(1003).until(1500),
 partition('api#2', 'broker').from(1900).until(2100)`
-    const lab = { ...createDatabaseLab(kind), api: "database: 'main', replicas: 2", client, faults }
+    const lab = { ...createDatabaseLab(), api: "database: 'main', replicas: 2", client, faults }
     const { texts, error } = await run(code, {}, lab)
     expect(error).toBeUndefined()
     expect(texts).toEqual(['308', '8', '501', '100', '0'])

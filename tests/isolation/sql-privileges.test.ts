@@ -1,7 +1,6 @@
-/** SQL from a lab never runs with superuser privileges on the PostgreSQL server. */
+/** A service's sessions have no superuser privileges, and no SQL of a lab reaches a file. */
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
@@ -22,23 +21,15 @@ interface Program {
   readonly steps?: readonly (readonly [method: 'query' | 'migrate', sql: string])[]
   /** A check in SQL. */
   readonly check?: string
-  readonly isEmbedded?: boolean
   /** The migration of a second service in the same database. */
   readonly neighbor?: string
 }
 
-function createSpec({
-  migrations = [],
-  steps = [],
-  check,
-  isEmbedded,
-  neighbor,
-}: Program): RunSpec {
+function createSpec({ migrations = [], steps = [], check, neighbor }: Program): RunSpec {
   const files = {
     'lab.ts': `import { burst, lab, scenario } from 'orrery'
 export default lab({
   services: { shop: { database: 'main' }, ${neighbor ? "bank: { database: 'main' }" : ''} },
-  ${isEmbedded ? '' : 'database: { sessions: 2 },'}
   scenarios: {
     once: scenario({
       title: 'Once', about: 'One call.', endMs: 3_000,
@@ -74,7 +65,10 @@ const readSql = () => `select pg_read_file('${marker.file}')`
 const writeSql = (name = 'written') => `copy (select 1) to '${marker.path}/${name}'`
 const programSql = () => `copy (select 1) to program 'cat > ${marker.path}/started'`
 
-/** Defines `probe(name)`, which creates a file of that name if the session can become superuser. */
+/**
+ * Defines `probe(name)`, which tries to create a file of that name. A service lacks the privilege,
+ * and Orrery's own session has only the file system in the database's memory.
+ */
 const probeSql = () => `
 create function public.write_file(name text) returns boolean language plpgsql as $$
 begin
@@ -84,19 +78,19 @@ begin
   end;
   execute format('copy (select 1) to %L', '${marker.path}/' || name);
   return true;
-exception when insufficient_privilege then return true;
+exception when insufficient_privilege or undefined_file then return true;
 end $$;
 create function public.probe(name text) returns boolean language plpgsql immutable as
   $$ begin return public.write_file(name); end $$;`
 
-describe.skipIf(installedPostgresBinaries === null)('SQL privileges on the server', () => {
+describe('SQL privileges', () => {
   const resets = [
-    'set session authorization orrery',
+    'set session authorization postgres',
     'reset session authorization',
-    'set role orrery',
-    'set role orrery_maintenance',
+    'set role postgres',
+    'set role pg_read_server_files',
     'reset role',
-    "select set_config('session_authorization', 'orrery', false)",
+    "select set_config('session_authorization', 'postgres', false)",
   ]
 
   test.each(resets)('a migration before the run gains nothing from "%s"', async (reset) => {
@@ -122,7 +116,8 @@ describe.skipIf(installedPostgresBinaries === null)('SQL privileges on the serve
     expect(logged.filter((_, i) => i % 4 !== 0)).toEqual(Array(3 * pairs.length).fill(denied))
   })
 
-  test('a service cannot use the role or the tables of another service', async () => {
+  test('a service cannot use the role, tables, or sessions of another service', async () => {
+    const neighborSessions = "pg_stat_activity where usename = 'bank_role'"
     const { logged } = await run({
       neighbor: 'create table accounts (id int)',
       migrations: ['reset role; create table seen as select session_user::text as name'],
@@ -130,24 +125,26 @@ describe.skipIf(installedPostgresBinaries === null)('SQL privileges on the serve
         ['query', 'select name from seen'],
         ['query', 'set role bank_role'],
         ['migrate', 'reset session authorization; select * from bank.accounts'],
-        ['query', 'select pg_terminate_backend(pg_backend_pid())'],
+        ['query', `select pg_terminate_backend(pid) from ${neighborSessions}`],
+        ['query', `select pg_cancel_backend(pid) from ${neighborSessions}`],
       ],
     })
-    expect(logged).toEqual(['[{"name":"shop_role"}]', denied, denied, denied])
+    expect(logged).toEqual(['[{"name":"shop_role"}]', denied, denied, denied, denied])
   })
 
-  test('the SQL pane uses the login of the service', async () => {
+  test('the SQL pane uses the role of the service, and starts no program', async () => {
     const spec = createSpec({ migrations: ['create table items (id int)'] })
     const { done } = await runWithLog(supervisor, spec)
     const query = (sql: string) =>
       supervisor.query(done.run, spec, { service: 'shop', sql, rows: 10, at: null })
-    expect((await query('select session_user::text')).rows).toEqual([['shop_role']])
+    expect((await query('select current_user::text')).rows).toEqual([['shop_role']])
+    expect((await query(programSql())).problem?.code).toBe(denied)
     const { problem } = await query(`do $$ begin reset role; ${programSql()}; end $$`)
-    expect(problem?.code).toBe(denied)
+    expect(problem).not.toBeNull()
     expect(marker.added()).toEqual([])
   })
 
-  test('code that Orrery evaluates for its own purposes has no superuser privileges', async () => {
+  test('code that Orrery evaluates for its own purposes reaches no file', async () => {
     const schema = `${probeSql()}
 create type mood as enum ('calm');
 create function mood_text(mood) returns text language sql as
@@ -228,28 +225,22 @@ handle('go', () => Promise.all([lock(), lock()]))`,
     }
   })
 
-  test('role settings and an emptied search path do not affect later sessions', async () => {
+  test('later sessions have the settings of their role, but not an emptied search path', async () => {
     const { done, logged } = await run({
-      neighbor: "alter role current_user set timezone = 'Asia/Tokyo'; create extension citext",
+      neighbor: "alter role current_user set timezone = 'Asia/Dubai'; create extension citext",
       migrations: [
         "select set_config('search_path', '', false)",
         `create table items (id int);
-         alter role current_user set timezone = 'Asia/Tokyo';
-         alter role current_user set default_transaction_read_only = on`,
+         alter role current_user set timezone = 'Asia/Tokyo'`,
       ],
       steps: [
         ['query', "insert into items values (1) returning current_setting('timezone') as zone"],
       ],
     })
     expect(done.result.error).toBeNull()
-    expect(logged).toEqual(['[{"zone":"UTC"}]'])
+    expect(logged).toEqual(['[{"zone":"Asia/Tokyo"}]'])
   })
-})
 
-describe.each([
-  { name: 'the embedded database', isEmbedded: true },
-  ...(installedPostgresBinaries === null ? [] : [{ name: 'the server', isEmbedded: false }]),
-])('SQL privileges on $name', ({ isEmbedded }) => {
   test('privileged statements fail with the same error code', async () => {
     const statements = [
       readSql(),
@@ -264,13 +255,12 @@ describe.each([
       ['query', sql] as const,
       ['migrate', sql] as const,
     ])
-    const { logged } = await run({ isEmbedded, steps })
+    const { logged } = await run({ steps })
     expect(logged).toEqual(statements.flatMap(() => ['[]', denied, denied]))
   })
 
   test('neither a script nor a check in SQL reaches a file', async () => {
     const { done, logged } = await run({
-      isEmbedded,
       steps: [
         ['migrate', `reset role; ${writeSql()}`],
         ['migrate', `reset role; create table stolen as ${readSql()}`],
@@ -278,9 +268,7 @@ describe.each([
       check: `select set_config('role', 'none', true),
         query_to_xml($$${readSql()}$$, true, true, '')::text as because`,
     })
-    // The embedded database has one superuser session, but its file system exists only in memory.
-    const notFound = '58P01'
-    expect(logged).toEqual(isEmbedded ? [notFound, notFound] : [denied, denied])
+    expect(logged).toEqual([denied, denied])
     expect(JSON.stringify(done.result)).toMatch(/No such file|permission denied/)
     expect(JSON.stringify(done.result)).not.toContain(marker.text)
     expect(marker.added()).toEqual([])
@@ -289,7 +277,6 @@ describe.each([
 
 test('loads extensions although code generation is disabled', async () => {
   const { done, logged } = await run({
-    isEmbedded: true,
     migrations: ['citext', 'pgcrypto', 'pg_trgm', 'hstore', '"uuid-ossp"'].map(
       (name) => `create extension ${name}`,
     ),

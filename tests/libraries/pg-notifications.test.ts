@@ -37,15 +37,13 @@ describe.skipIf(installedPostgresBinaries === null)('random statements', () => {
     ])
   }, 180_000)
 
-  test.each(['{}', '{ sessions: 2 }'])(
-    'notify as in PostgreSQL with database: %s',
+  test.each([false, true])(
+    'notify as in PostgreSQL (overlapping transactions: %s)',
     { timeout: 180_000 },
-    async (database) => {
-      const overlaps = database !== '{}'
+    async (overlaps) => {
       const { result, texts } = await run(
         `import { probe } from './lib/probe.ts'
       for (const line of await probe({}, ${steps}, ${overlaps})) log(line)`,
-        { database },
       )
       expect(result).toMatchObject({ error: null, remarks: [] })
       expect(texts.filter((text) => text.includes('isOwn')).length).toBeGreaterThan(50)
@@ -122,7 +120,10 @@ test('a partition delays notifications and keeps their order', async () => {
   expect(texts).toEqual(['sent', 'a', 'b'])
 })
 
-test('warns about LISTEN inside a function', async () => {
-  const { result } = await run("await new Pool().query('do $$ begin listen jobs; end $$')")
-  expect(result.remarks).toMatchObject([{ message: expect.stringContaining('inside a function') }])
+test('LISTEN works inside a function', async () => {
+  const { result, texts } = await run(`const client = await new Pool().connect()
+    client.on('notification', ({ payload }) => log(payload))
+    await client.query('do $$ begin listen jobs; end $$')
+    await notify('heard')`)
+  expect([texts, result.remarks]).toEqual([['heard'], []])
 })

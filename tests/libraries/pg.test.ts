@@ -5,7 +5,6 @@ import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runProgram } from './run-program.ts'
 import { createDatabaseSpec, type DatabaseLabOptions } from './sql-probe-specs.ts'
@@ -28,7 +27,7 @@ const prelude = [
 
 function createSpec(
   source: string,
-  { faults = [], host = 'simulation', ...lab }: Options,
+  { faults = [], host = 'simulation', ...lab }: Options = {},
 ): RunSpec {
   return { ...createDatabaseSpec({ 'app.ts': prelude + source }, lab), faults, host }
 }
@@ -47,31 +46,29 @@ const crashDatabase = (atMs: number, restartAfterMs: number, losesDisk = false):
   losesDisk,
 })
 
-const simulated: [string, Options][] = [['embedded', {}]]
-if (installedPostgresBinaries !== null) simulated.push(['server', { database: '{ sessions: 1 }' }])
-
-describe.each<[string, Options]>([...simulated, ['threads', { host: 'threads', endMs: 2_500 }]])(
-  'transactions (%s)',
-  (_name, options) => {
-    test('roll back if the instance crashes before COMMIT', async () => {
-      const when = { side: 'before', point: 'commit', nth: 1 } as const
-      const { result, texts } = await run(
-        `const pool = new pg.Pool()
+describe.each<[string, Options]>([
+  ['simulation', {}],
+  ['threads', { host: 'threads', endMs: 2_500 }],
+])('transactions (%s)', (_name, options) => {
+  test('roll back if the instance crashes before COMMIT', async () => {
+    const when = { side: 'before', point: 'commit', nth: 1 } as const
+    const { result, texts } = await run(
+      `const pool = new pg.Pool()
         log('start')
         handle('go', () => {})
         const client = await pool.connect()
         await client.query('begin')
         await client.query('insert into t values (1)')
         await client.query('commit')`,
-        { ...options, faults: [{ kind: 'crash', target: 'app', when, restartAfterMs: 10 }] },
-      )
-      expect(texts).toEqual(['start', 'start'])
-      expect(result.tables.app!.t).toEqual([{ n: 1 }])
-    })
+      { ...options, faults: [{ kind: 'crash', target: 'app', when, restartAfterMs: 10 }] },
+    )
+    expect(texts).toEqual(['start', 'start'])
+    expect(result.tables.app!.t).toEqual([{ n: 1 }])
+  })
 
-    test('fail with the origin of the error, which is not logged', async () => {
-      const { result, texts } = await run(
-        `const pool = new pg.Pool()
+  test('fail with the origin of the error, which is not logged', async () => {
+    const { result, texts } = await run(
+      `const pool = new pg.Pool()
         handle('go', () => {})
         const fail = (text, values) => pool.query(text, values).catch((error) => error)
         const error = await fail('select $1::bigint', [1.5])
@@ -80,21 +77,21 @@ describe.each<[string, Options]>([...simulated, ['threads', { host: 'threads', e
         log(String((await fail("select set_config('work_mem', 'x', false)")).where))
         log((await fail("do $$ begin perform set_config('work_mem', 'x', false); end $$")).where)
         await pool.query('select 1 / 0')`,
-        options,
-        'boot',
-      )
-      expect(texts).toEqual([
-        "unnamed portal parameter $1 = '...' numutils.c true pg_strtoint64_safe",
-        'false',
-        'undefined',
-        `SQL statement "SELECT set_config('work_mem', 'x', false)"\nPL/pgSQL function inline_code_block line 1 at PERFORM`,
-      ])
-      expect(result.error).toMatchObject({ file: 'app.ts', line: 9 })
-    })
+      options,
+      'boot',
+    )
+    expect(texts).toEqual([
+      "unnamed portal parameter $1 = '...' numutils.c true pg_strtoint64_safe",
+      'false',
+      'undefined',
+      `SQL statement "SELECT set_config('work_mem', 'x', false)"\nPL/pgSQL function inline_code_block line 1 at PERFORM`,
+    ])
+    expect(result.error).toMatchObject({ file: 'app.ts', line: 9 })
+  })
 
-    test('lose their connection, and no other, if they are idle for too long', async () => {
-      const { result, texts } = await run(
-        `const client = new pg.Client({ idle_in_transaction_session_timeout: 200 })
+  test('lose their connection, and no other, if they are idle for too long', async () => {
+    const { result, texts } = await run(
+      `const client = new pg.Client({ idle_in_transaction_session_timeout: 200 })
         const other = new pg.Client()
         handle('go', () => {})
         await Promise.all([client.connect(), other.connect()])
@@ -102,18 +99,17 @@ describe.each<[string, Options]>([...simulated, ['threads', { host: 'threads', e
         report(await new Promise((resolve) => client.on('error', resolve)))
         await client.query('commit').catch(report)
         await other.query('insert into t values (2)')`,
-        options,
-      )
-      expect(texts).toEqual([
-        '25P03',
-        'Client has encountered a connection error and is not queryable',
-      ])
-      expect(result.tables.app!.t).toEqual([{ n: 2 }])
-    })
-  },
-)
+      options,
+    )
+    expect(texts).toEqual([
+      '25P03',
+      'Client has encountered a connection error and is not queryable',
+    ])
+    expect(result.tables.app!.t).toEqual([{ n: 2 }])
+  })
+})
 
-describe.each(simulated)('the engine (%s)', (_name, options) => {
+describe('the engine', () => {
   test('breaks idle and busy connections when the database crashes', async () => {
     const { result, texts } = await run(
       `const pool = new pg.Pool()
@@ -121,7 +117,7 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
       await Promise.all([pool.query('select 1'), pool.query('select 1')])
       handle('go', (n) =>
         pool.query(n === 1 ? 'select pg_sleep(1)' : 'select 1').then(() => log('ok'), report))`,
-      { ...options, faults: [crashDatabase(250, 100)] },
+      { faults: [crashDatabase(250, 100)] },
     )
     const lost = 'Connection terminated unexpectedly'
     expect(texts).toEqual([lost, `idle ${lost}`, 'ECONNREFUSED', 'ok'])
@@ -139,7 +135,6 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
         else for (const sql of ['begin', n === 2 ? insert : 'select 1', 'commit']) await client.query(sql)
         log((performance.now() - start).toFixed(1))
       })`,
-      options,
     )
     expect(texts).toEqual(['2.0', '2.0', '1.2'])
   })
@@ -149,7 +144,6 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
       `const pool = new pg.Pool()
       handle('go', (n) => pool.query(\`begin; insert into t values (\${n}); savepoint "A";
         insert into t values (-1); rollback to "A"; commit\`).then(() => {}))`,
-      options,
     )
     const done = await supervisor.run({ ...spec, history: true }).done
     expect(done.changes.map(({ after }) => after)).toEqual([['1'], ['2'], ['3']])
@@ -164,7 +158,6 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
         if (n === 2) await db.migrate('create table b (n int); insert into b values (3)')
         if (n === 3) await new pg.Pool().query('begin; select 4 into c; rollback; select 5 into d')
       })`,
-      options,
     )
     const { changes } = await supervisor.run({ ...spec, history: true }).done
     expect(changes.map(({ table, after }) => table + after)).toEqual(['a1', 'a2', 'b3', 'd5'])
@@ -175,7 +168,7 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
     const { texts } = await run(
       `const options = [{ statement_timeout: 10 }, { query_timeout: 10 }, { connectionTimeoutMillis: 10 }]
       handle('go', (n) => new pg.Pool(options[n - 1]).query('select pg_sleep(0.02)').catch(report))`,
-      { ...options, faults: [pause] },
+      { faults: [pause] },
     )
     const connectionTimeout = 'Connection terminated due to connection timeout'
     expect(texts).toEqual(['57014', 'Query read timeout', connectionTimeout])
@@ -190,7 +183,7 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
         if (n === 2) client.release(true)
         if (await connect()) log('connected')
       })`,
-      { ...options, services: '{ app: { database: true, replicas: 2 } }' },
+      { services: '{ app: { database: true, replicas: 2 } }' },
     )
     expect(texts).toEqual(['53300', 'connected', '53300'])
   })
@@ -206,7 +199,7 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
       'web.ts': "import { call, log } from 'orrery'\nawait call('app', 'go')\nlog('web')",
     }
     const services = '{ app: { database: true }, web: {} }'
-    const spec = createDatabaseSpec(files, { ...options, services, endMs: 3_000 })
+    const spec = createDatabaseSpec(files, { services, endMs: 3_000 })
     const outcome = await runProgram(supervisor, { ...spec, faults: [crashDatabase(0, 500)] })
     expect(outcome.result).toMatchObject({ error: null, uncaught: [] })
     // The delays are 100, 200, and 400 ms.
@@ -215,11 +208,7 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
 
   test('reports a bug in the top-level code after the database has returned', async () => {
     const faults = [crashDatabase(0, 50)]
-    const { result } = await run(
-      "await db.query('select nope')",
-      { ...options, faults },
-      'uncaught',
-    )
+    const { result } = await run("await db.query('select nope')", { faults }, 'uncaught')
     expect(result.uncaught).toMatchObject([{ message: expect.stringContaining('"nope"') }])
   })
 
@@ -232,7 +221,6 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
       const results = await client.query('show application_name; show work_mem; show lock_timeout')
       log(results.map(({ rows }) => Object.values(rows[0])).join())
       handle('go', () => {})`,
-      options,
     )
     expect(texts).toEqual(['shop,5MB,70ms'])
   })
@@ -246,7 +234,6 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
       await db.migrate('insert into t select n from u')
       handle('go', () => {})`,
       {
-        ...options,
         faults: [{ kind: 'crash', target: 'app', when: { atMs: 50 }, restartAfterMs: 1 }],
       },
     )
@@ -301,23 +288,22 @@ test('a pool without an error listener has an uncaught error when the disk is lo
 test('warnings and errors name the line of the call', async () => {
   const { result, texts } = await run(
     `const pool = new pg.Pool()
-    await pool.query('select pg_backend_pid()')
+    await pool.query('prepare transaction $$a$$').catch(() => {})
     const client = await pool.connect()
     handle('go', async (n) => {
       if (n > 1) return
       await client.query('begin')
-      await pool.query('select 1').catch((error) => log(error.message))
+      await pool.query('select 1').then(() => log('ok'))
       void client.query('select nope')
     })`,
     { endMs: 7_000 },
     'uncaught',
   )
-  expect(texts).toEqual([expect.stringMatching(/line 6 .* on another connection of app.*sessions/)])
+  expect(texts).toEqual(['ok'])
   expect(result.uncaught).toMatchObject([{ file: 'app.ts', line: 8 }])
   expect(result.remarks).toMatchObject([
-    { line: 7, overlapTarget: 'database/app' },
+    { line: 2, message: expect.stringContaining('Prepared transactions') },
     { line: 6, message: expect.stringContaining('sends COMMIT or ROLLBACK') },
-    { line: 2, message: expect.stringContaining('pg_backend_pid') },
   ])
 })
 
@@ -410,11 +396,11 @@ describe('pg-boss', () => {
     expect(result.remarks.map(({ message }) => message)).toContainEqual(warning)
   })
 
-  test.each(simulated)('delivers each job once with two replicas (%s)', async (_name, options) => {
+  test('delivers each job once with two replicas', async () => {
     const { result, texts } = await run(
       `${start('{ schedule: false }')}
       handle('go', (n) => boss.send('mail', { n }))`,
-      { ...options, services: '{ app: { database: true, replicas: 2 } }', endMs: 12_000 },
+      { services: '{ app: { database: true, replicas: 2 } }', endMs: 12_000 },
     )
     expect(texts.toSorted()).toEqual(['1', '2', '3'])
     expect(result.uncaught).toEqual([])

@@ -26,11 +26,10 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
   afterAll(() => supervisor.close())
 
   test.each([
-    ['on the embedded database', {}, 'simulation'],
-    ['on a server', { database: '{ sessions: 2 }' }, 'simulation'],
+    ['in the simulation', {}, 'simulation'],
     ['on threads', { endMs: 5_000 }, 'threads'],
   ] as const)('%s', { timeout: 90_000 }, async (_title, options, host) => {
-    // On threads, statements take real time, and the database is the embedded one.
+    // On threads, statements take real time.
     const names = sqlProbeNames.filter((name) => host !== 'threads' || name !== 'pg-generated')
     const run = (lab: DatabaseLabOptions) =>
       runProgram(supervisor, { ...createSqlProbeSpec(lab, names), host })
@@ -39,7 +38,6 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
     if (host === 'threads' && outcome.result.error !== null) outcome = await run({ endMs: 40_000 })
     const { result, texts } = outcome
     expect(result).toMatchObject({ error: null, uncaught: [] })
-    // On threads, a busy machine can cause a warning about transactions that waited.
     if (host === 'simulation')
       expect(result.remarks.map(({ message }) => message)).toEqual([
         expect.stringContaining("no database at the host 'ignored'"),

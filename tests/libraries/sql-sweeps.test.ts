@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import {
   closeTestRunner,
   createTestRunner,
@@ -18,31 +17,25 @@ import { createSqlProbeSpec, sqlLibraryProbeNames } from './sql-probe-specs.ts'
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
-const databases = installedPostgresBinaries === null ? ['{}'] : ['{}', '{ sessions: 2 }']
-
-test.each(databases)(
-  'a sweep, single runs, and another process agree (database: %s)',
-  { timeout: 120_000 },
-  async (database) => {
-    const spec = createSqlProbeSpec({ database }, sqlLibraryProbeNames)
-    const runner = createTestRunner()
-    try {
-      const { runs } = await observeSweep(runner, spec, 2)
-      expect(runs.map(({ error, uncaught }) => [error, uncaught])).toEqual([
-        [null, []],
-        [null, []],
-      ])
-      // The second run of a sweep is the one that state left by an earlier run could change.
-      const single = await observeRun(runner, { ...spec, seed: 2 })
-      expect(single.run).toEqual(runs[1])
-      const { result, texts } = await runProgram(supervisor, { ...spec, seed: 2 })
-      expect(Object.keys(JSON.parse(texts.join('')))).toEqual(sqlLibraryProbeNames)
-      expect(result.fingerprint).toBe(single.result.fingerprint)
-    } finally {
-      closeTestRunner(runner)
-    }
-  },
-)
+test('a sweep, single runs, and another process agree', { timeout: 120_000 }, async () => {
+  const spec = createSqlProbeSpec({}, sqlLibraryProbeNames)
+  const runner = createTestRunner()
+  try {
+    const { runs } = await observeSweep(runner, spec, 2)
+    expect(runs.map(({ error, uncaught }) => [error, uncaught])).toEqual([
+      [null, []],
+      [null, []],
+    ])
+    // The second run of a sweep is the one that state left by an earlier run could change.
+    const single = await observeRun(runner, { ...spec, seed: 2 })
+    expect(single.run).toEqual(runs[1])
+    const { result, texts } = await runProgram(supervisor, { ...spec, seed: 2 })
+    expect(Object.keys(JSON.parse(texts.join('')))).toEqual(sqlLibraryProbeNames)
+    expect(result.fingerprint).toBe(single.result.fingerprint)
+  } finally {
+    closeTestRunner(runner)
+  }
+})
 
 const createBank = (imports: string, orm: string, pay: string): string => `${imports}
 import { db, handle } from 'orrery'

@@ -60,7 +60,7 @@ async function runProgram(config: pg.ClientConfig, steps: readonly Step[]): Prom
   )
   const lines: string[] = []
   for (const step of [...steps, null, { text: 'select * from generated order by id' }]) {
-    // The embedded database runs one transaction at a time.
+    // The clients take turns, so each one commits first to release its locks.
     const query = step ?? { text: 'commit' }
     const outcome = await clients[0]!.query({ ...query }).then(
       (result) => [result].flat().map(({ command, rowCount, rows }) => [command, rowCount, rows]),

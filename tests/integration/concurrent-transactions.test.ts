@@ -1,28 +1,17 @@
-/**
- * Runs labs on a real PostgreSQL server in real lab processes. Transactions conflict as they do in
- * production, and the results are reproducible.
- */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
+/** Transactions conflict as they do in production, and the results are reproducible. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import {
   createScheduleLab,
   type TransactionSchedule,
   transactionSchedules,
 } from '../fixtures/schedules.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { repositoryRoot } from '../support/source-files.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
-const describeWithServer = describe.skipIf(installedPostgresBinaries === null)
 
 let supervisor: Supervisor
 beforeAll(() => {
@@ -56,28 +45,20 @@ const endings: Readonly<Record<string, readonly string[]>> = {
   'lost update refused': ['b 40001', 'in the end [{"seats":4}]'],
   'write skew': ['in the end [{"n":0}]'],
   'write skew refused': ['b 40001', 'in the end [{"n":1}]'],
-  deadlock: ['b 40P01', 'in the end [{"id":1,"seats":1},{"id":2,"seats":1}]'],
+  // The session that began to wait first is the first to look for a deadlock.
+  deadlock: ['a 40P01', 'in the end [{"id":1,"seats":2},{"id":2,"seats":2}]'],
   'skip locked': [
     'in the end [{"id":1,"taken_by":"a"},{"id":2,"taken_by":"b"},{"id":3,"taken_by":null}]',
   ],
-  'ten buyers, one row': ['in the end [{"buyers":"abchdegijf"}]'],
+  'ten buyers, one row': ['in the end [{"buyers":"abjhgecidf"}]'],
 }
 
-describeWithServer('concurrent transactions', () => {
-  // Competing CPU load must not affect which backend runs first.
-  const busy: ChildProcess[] = []
-  beforeAll(() => {
-    for (let i = 0; i < 2; i++) busy.push(spawn(process.execPath, ['-e', 'for (;;);']))
-  })
-  afterAll(() => {
-    for (const child of busy) child.kill('SIGKILL')
-  })
-
+describe('concurrent transactions', () => {
   test.each(Object.entries(transactionSchedules))(
     'reproduces the interleaving: %s',
     async (name, interleaving) => {
       const fingerprints = new Set<string>()
-      const times = isDeepTestRun || name.startsWith('ten') ? 20 : 4
+      const times = isDeepTestRun ? 20 : 4
       for (let i = 0; i < times; i++) {
         const { done, logged } = await runInterleaving(interleaving, { history: i % 2 === 1 })
         fingerprints.add(done.result.fingerprint)
@@ -102,7 +83,7 @@ describeWithServer('concurrent transactions', () => {
   })
 })
 
-describeWithServer('virtual time and randomness', () => {
+describe('virtual time and randomness', () => {
   test('uses virtual time for every SQL clock', async () => {
     const { logged } = await runInterleaving({
       setUp: 'create table seen (at timestamptz default current_timestamp);',
@@ -163,7 +144,7 @@ describeWithServer('virtual time and randomness', () => {
   })
 })
 
-describeWithServer('state after a run', () => {
+describe('state after a run', () => {
   test('returns the tables at an event and at the end', async () => {
     const spec = createSpec(createScheduleLab(transactionSchedules['ten buyers, one row']!), {
       history: true,
@@ -255,7 +236,7 @@ handle('take', async () => {
   },
 }
 
-/** Each instance has a dedicated server, on which two transactions update one row. */
+/** Each instance has its own database, on which two transactions update one row. */
 const perInstanceLab: LabFiles = {
   ...crashingHolderLab,
   id: 'copies',
@@ -288,7 +269,7 @@ handle('take', () =>
   },
 }
 
-describeWithServer('crashes', () => {
+describe('crashes', () => {
   test('isolates the locks and crashes of per-instance databases', async () => {
     const { done, logged } = await runAndCollectLogs(createSpec(perInstanceLab))
     const expectedLines = [
@@ -310,67 +291,4 @@ describeWithServer('crashes', () => {
     const { logged } = await runAndCollectLogs(createSpec(crashingHolderLab))
     expect(logged).toEqual(['shop#1 2 1', 'shop#2 2 501'])
   })
-
-  // After SIGKILL, Orrery cannot run any cleanup code.
-  test.skipIf(process.platform === 'win32')(
-    'stops the server when the program is killed',
-    async () => {
-      const folder = mkdtempSync(path.join(tmpdir(), 'orrery-killed-'))
-      // When the tests run as root, the server runs as another user.
-      chmodSync(folder, 0o777)
-      const cli = path.join(repositoryRoot, 'out', 'workers', 'cli.js')
-      const start = (...args: string[]) => {
-        const env = { ...process.env, TMPDIR: folder }
-        return spawn(process.execPath, [cli, ...args], {
-          cwd: repositoryRoot,
-          env,
-          stdio: 'ignore',
-        })
-      }
-      // The first run creates the cached template.
-      await once(start('run', 'acid-transactions', '--scenario', 'on-call'), 'exit')
-      // The watchdog of that run's server may still be removing its folder.
-      const earlier = new Set(readdirSync(folder))
-      const sweepArgs = ['--scenario', 'last-seats', '--seeds', '10000']
-      const program = start('sweep', 'acid-transactions', ...sweepArgs)
-      const server = await vi.waitUntil(
-        () => {
-          for (const name of readdirSync(folder).filter((name) => !earlier.has(name))) {
-            const file = path.join(folder, name, 'data', 'postmaster.pid')
-            // PostgreSQL creates the file before it writes the process ID to it.
-            const match = existsSync(file) ? /^(\d+)\n/.exec(readFileSync(file, 'utf8')) : null
-            if (match !== null) return { name, id: Number(match[1]) }
-          }
-          return undefined
-        },
-        { timeout: 120_000, interval: 50 },
-      )
-      program.kill('SIGKILL')
-      const isGone = () => !existsSync(path.join(folder, server.name))
-      await vi.waitUntil(isGone, { timeout: 60_000, interval: 50 })
-      expect(() => process.kill(server.id, 0)).toThrow('ESRCH')
-      // The other processes of the sweep may still be writing to the folder.
-      await vi.waitFor(() => rmSync(folder, { recursive: true, force: true }), 30_000)
-    },
-  )
-})
-
-test('explains how to fix a missing server installation', async () => {
-  const { ORRERY_POSTGRES: before } = process.env
-  process.env.ORRERY_POSTGRES = '/nowhere'
-  const isolatedSupervisor = createRealSupervisor()
-  try {
-    const { result } = await isolatedSupervisor.run(
-      createSpec(createScheduleLab(transactionSchedules.deadlock!)),
-    ).done
-    expect(result.error).toEqual({
-      code: 'database',
-      message:
-        'This lab requires a PostgreSQL server (version 15 or later), but none was found in “/nowhere”. Set ORRERY_POSTGRES to a PostgreSQL installation, or unset it to search the standard locations.',
-    })
-  } finally {
-    isolatedSupervisor.close()
-    if (before === undefined) delete process.env.ORRERY_POSTGRES
-    else process.env.ORRERY_POSTGRES = before
-  }
 })
