@@ -4,7 +4,7 @@
 # Usage: bench/postgres-costs.sh FOLDER_OF_THE_PROGRAMS [PATTERN_OF_THE_NAMES_TO_MEASURE]
 #
 # These are the results on PostgreSQL 18 with eight clients. In parentheses are those of the model,
-# with `overlapsRoundTrips` and the example values in docs/author/lab-definitions.md. A transfer
+# with the example values in docs/author/lab-definitions.md. A transfer
 # consists of a read, two updates, and an insert.
 #   `begin` and `commit`: 0.5 (0.4)
 #   Update by key: 2.3 (2.0)

@@ -462,19 +462,25 @@ export interface ReplicaQueryResult<Row = any> extends QueryResult<Row> {
   /** The age of the oldest commit that the replica had not applied, or 0 if it was up to date. */
   lagMs: number
 }
-/** The service's PostgreSQL database. To use it, set `database` for the service in `lab.ts`. */
+/**
+ * The service's PostgreSQL database. To use it, set `database` for the service in `lab.ts`. Each
+ * instance has a pool of four connections, so its transactions overlap, and two statements outside
+ * a transaction can use different sessions.
+ */
 export const db: Queryable & {
   /**
    * Runs a migration that creates tables and initial rows. A migration runs only once per database,
    * so it is not repeated when an instance restarts or another instance starts. A migration is
    * identified by its service and its SQL text, so do not include a value that changes, such as the
    * current time. Separate multiple statements with semicolons. You can create extensions that are
-   * included with PostgreSQL, such as `pgcrypto`.
+   * included with PostgreSQL, such as `pgcrypto`. Later statements must not depend on the session
+   * state of a migration, such as its settings or temporary tables.
    */
   migrate(sql: string): Promise<void>
   /**
    * Runs `body` in a transaction, commits, and resolves with the result of `body`. If `body`
-   * throws, the transaction is rolled back and the error is rethrown.
+   * throws, the transaction is rolled back and the error is rethrown. Only `tx.query` belongs to
+   * the transaction. `db.query` uses another connection, even inside `body`.
    */
   transaction<T>(body: (tx: Queryable) => Promise<T>): Promise<T>
   /**
@@ -844,7 +850,7 @@ export interface LabSpec {
    * With 1, all statements of an instance share one session.
    *
    * `maxConnections` limits the connections of all `pg` clients to one database. The default is
-   * 100, and the maximum is 250.
+   * 100. A database has at most 250 connections, including those of `db`.
    */
   database?: {
     linkMs?: number
@@ -1496,8 +1502,8 @@ export function deliver(from: string, to: string, nth: number): Fault
  */
 export function overtake(to: string, nth: number, by: number, withinMs?: number): Fault
 /**
- * Creates a fault that runs a database, such as `database/order`, on a PostgreSQL server, so that
- * its transactions overlap. Each instance has four connections, and `pageMs` does not apply.
+ * Creates a fault that delays or holds the commits of a database, such as `database/order`, so that
+ * other transactions run while they are open. Without options, it delays nothing.
  */
 export function overlap(target: string, options?: OverlapOptions): Fault
 
