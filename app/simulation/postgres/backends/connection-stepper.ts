@@ -41,6 +41,8 @@ export class ConnectionStepper<J extends DatabaseJob> {
   readonly #listener: StepperListener<J>
   readonly #random: SeededRandom
   readonly #queue = new FifoQueue<PooledConnection<J> | ExclusiveWork>()
+  /** Jobs that a timer has completed, and whose modeled work waits until the database is free. */
+  readonly #uncharged = new Set<J>()
   /** What occupies the database, or null if it is free. */
   #running: J | ExclusiveWork | null = null
   #isDispatching = false
@@ -81,6 +83,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
 
   /** Frees the database if this job occupies it. Call {@link dispatch} afterward. */
   release(job: J): void {
+    this.#uncharged.delete(job)
     if (this.#running === job) this.#running = null
   }
 
@@ -90,7 +93,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
 
   /** Continues a wait or a held commit whose timer has expired, even if the database is busy. */
   wake(connection: PooledConnection<J>): void {
-    this.#advance(connection)
+    this.#advance(connection, true)
     this.dispatch()
   }
 
@@ -123,6 +126,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
       ({ backend }) => backend.processId !== 0 && backend.endError === null,
     )
     this.#queue.replace([])
+    this.#uncharged.clear()
     this.#running = null
     this.connections.clear()
     this.#byProcessId.clear()
@@ -140,6 +144,13 @@ export class ConnectionStepper<J extends DatabaseJob> {
     this.#isDispatching = true
     try {
       while (this.#running === null) {
+        const [uncharged] = this.#uncharged
+        if (uncharged !== undefined) {
+          this.#uncharged.delete(uncharged)
+          this.#running = uncharged
+          this.#host.finishAfter(uncharged.costUs, uncharged)
+          return
+        }
         const next = this.#chooseWoken() ?? this.#takeQueued()
         if (next === undefined) return
         if (typeof next === 'function') this.#runExclusively(next)
@@ -188,7 +199,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
   }
 
   /** Begins or continues a job, until it completes or pauses. */
-  #advance(connection: PooledConnection<J>): void {
+  #advance(connection: PooledConnection<J>, isOutOfTurn = false): void {
     const job = connection.job!
     const { backend, executor, startedUs } = connection
     connection.deadline = null
@@ -199,8 +210,8 @@ export class ConnectionStepper<J extends DatabaseJob> {
     if (step === undefined) {
       job.result = null
       job.error = createBackendTerminatedError(this.#cluster.ended)
-      this.#complete(connection, [])
-    } else if (step.done) this.#complete(connection, step.value)
+      this.#complete(connection, [], isOutOfTurn)
+    } else if (step.done) this.#complete(connection, step.value, isOutOfTurn)
     else if (step.value.state === 'waiting') this.#startWait(connection, step.value)
     else this.#pause(connection, 'held', this.#host.nowUs() + step.value.forUs)
   }
@@ -233,7 +244,11 @@ export class ConnectionStepper<J extends DatabaseJob> {
     return this.#attempt(() => findLockWait(this.#owner, backend.processId, findHolder)) ?? null
   }
 
-  #complete(connection: PooledConnection<J>, changes: readonly CommittedRowChange[]): void {
+  #complete(
+    connection: PooledConnection<J>,
+    changes: readonly CommittedRowChange[],
+    isOutOfTurn: boolean,
+  ): void {
     const job = connection.job!
     connection.phase = 'working'
     connection.work = null
@@ -247,7 +262,9 @@ export class ConnectionStepper<J extends DatabaseJob> {
     this.#listener.onExecuted(job)
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
-    this.#host.finishAfter(job.costUs, job)
+    // An error, such as a timeout, is reported on time even if the database is busy.
+    if (isOutOfTurn && job.error === null) this.#uncharged.add(job)
+    else this.#host.finishAfter(job.costUs, job)
   }
 
   /** Runs an operation at the current time. Returns undefined if the database has terminated. */
