@@ -119,7 +119,8 @@ export class JobExecutor {
   *#chargePages(job: DatabaseJob): PausableWork<void> {
     const { pageCosts } = this.#context
     if (pageCosts === null) return
-    const isSchemaChange = job.control === 'migrate' || classifyStatement(job.sql).kind === 'schema'
+    const { kind, command } = classifyStatement(job.sql)
+    const isSchemaChange = job.control === 'migrate' || kind === 'schema' || command === 'truncate'
     yield* pageCosts.charge(job, this.#connection, isSchemaChange)
   }
 

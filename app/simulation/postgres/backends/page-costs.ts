@@ -8,13 +8,19 @@ import type { BackendConnection, PausableWork } from './connection.ts'
  * Lists every table, index, and sequence. System catalogs, which have lower OIDs, are excluded,
  * because their use depends on earlier statements. Only a displayed run needs the descriptions, but
  * reading a catalog can change the pages of a later statement, so every run sends the same query.
+ * Describing an index would wait if another session has locked its table exclusively.
  */
 const relationsSql = `
+with locked as materialized (
+  select unnest(array[relation, indexrelid])
+  from pg_catalog.pg_locks left join pg_catalog.pg_index on indrelid = relation
+  where mode = 'AccessExclusiveLock' and pid <> pg_backend_pid())
 select oid::int8::float8 as id, pg_relation_filepath(oid) as path, relkind = 'r' as "isTable",
   (select t.relname::text from pg_catalog.pg_class t where t.oid = coalesce(
     (select indrelid from pg_catalog.pg_index where indexrelid = c.oid), c.oid)) as "table",
+  oid in (table locked) is true as "isLocked",
   case when relkind in ('r', 'm', 'i') and relnamespace <> 'pg_toast'::regnamespace
-    and pg_table_is_visible(oid)
+    and pg_table_is_visible(oid) and oid in (table locked) is not true
   then json_strip_nulls(json_build_object(
     'name', relname,
     'estimatedRows', greatest(reltuples, 0)::int8,
@@ -36,15 +42,13 @@ interface Relation {
   readonly isTable: boolean
   /** The name of the relation or, for an index, of its table. */
   readonly table: string
+  /** Whether another session has locked its table exclusively, and may be changing it. */
+  readonly isLocked: boolean
   /** A visible table or index as JSON. */
   readonly description: string | null
 }
 
-interface RelationList {
-  readonly relations: ReadonlyMap<number, Relation>
-  /** Null if the list was read in a transaction, which may have changed the schema. */
-  readonly catalogVersion: number | null
-}
+type RelationList = ReadonlyMap<number, Relation>
 
 /**
  * Charges for the 8 kB table and index pages that each statement accesses, and for the rows that it
@@ -56,6 +60,8 @@ export class PageCosts {
   readonly #describesRelations: boolean
   /** Services that share a database see different tables. */
   readonly #lists = new Map<string, RelationList>()
+  /** The version of the catalog that a list matches. A list that may be outdated has none. */
+  readonly #versions = new Map<string, number>()
   /** The size of each relation after the last statement that accessed it. */
   readonly #pageCounts = new Map<number, number>()
 
@@ -67,13 +73,13 @@ export class PageCosts {
 
   /** Call this before every job. */
   *prepare({ session }: DatabaseJob, connection: BackendConnection): PausableWork<void> {
+    const { service } = session
     // Inside a transaction, a query could take its snapshot too early.
-    const isCurrent =
-      this.#lists.get(session.service)?.catalogVersion === this.#cluster.catalogVersion
-    if (!connection.isIdle || isCurrent) return
-    yield* this.#list(session.service, connection)
-    for (const relation of this.#lists.get(session.service)!.relations.values())
-      this.#pageCounts.set(relation.id, this.#countPages(relation))
+    if (!connection.isIdle || this.#isCurrent(service)) return
+    const relations = [...(yield* this.#list(service, connection)).values()]
+    for (const relation of relations) this.#pageCounts.set(relation.id, this.#countPages(relation))
+    if (connection.response.error === null && !relations.some(({ isLocked }) => isLocked))
+      this.#versions.set(service, this.#cluster.catalogVersion)
   }
 
   /** Adds the work of a job's connection since the previous call to the job. */
@@ -85,11 +91,12 @@ export class PageCosts {
     const { service } = job.session
     const work = connection.relationWork.take()
     job.pages ??= 0
+    if (isSchemaChange) this.#versions.delete(service)
     if (work.length === 0) return
-    const isKnown = work.every(({ id }) => this.#lists.get(service)?.relations.has(id))
-    const mayQuery = connection.response.status !== PgTransactionStatus.failed
-    if ((isSchemaChange || !isKnown) && mayQuery) yield* this.#list(service, connection)
-    const relations = this.#lists.get(service)?.relations
+    let relations = this.#lists.get(service)
+    const isKnown = this.#isCurrent(service) && work.every(({ id }) => relations?.has(id))
+    if (!isKnown && connection.response.status !== PgTransactionStatus.failed)
+      relations = yield* this.#list(service, connection)
     const isBulkWrite = work.some(({ inserted, changed }) => inserted + changed > 1)
     let [pages, examinedRows] = [0, 0]
     for (const counters of work) {
@@ -110,14 +117,22 @@ export class PageCosts {
     if (this.#describesRelations) job.relations = this.#describe(relations, work)
   }
 
-  *#list(service: string, connection: BackendConnection): PausableWork<void> {
+  #isCurrent(service: string): boolean {
+    return this.#versions.get(service) === this.#cluster.catalogVersion
+  }
+
+  *#list(service: string, connection: BackendConnection): PausableWork<RelationList> {
     const rows = (yield* connection.queryInternal(relationsSql)) as Relation[]
-    const catalogVersion =
-      connection.isIdle && connection.response.error === null ? this.#cluster.catalogVersion : null
-    this.#lists.set(service, {
-      relations: new Map(rows.map((row) => [row.id, row])),
-      catalogVersion,
-    })
+    const earlier = this.#lists.get(service)
+    const keepDescription = (row: Relation): Relation =>
+      row.isLocked ? { ...row, description: earlier?.get(row.id)?.description ?? null } : row
+    const relations = new Map(rows.map((row) => [row.id, keepDescription(row)]))
+    // TRUNCATE gives a relation a new file.
+    for (const { id, path } of rows)
+      if ((earlier?.get(id)?.path ?? path) !== path) this.#pageCounts.delete(id)
+    this.#lists.set(service, relations)
+    this.#versions.delete(service)
+    return relations
   }
 
   #countPages({ path }: Relation): number {
@@ -144,7 +159,7 @@ export class PageCosts {
 
   /** Returns the visible tables and indexes, with the accesses of one job. */
   #describe(
-    relations: RelationList['relations'] | undefined,
+    relations: RelationList | undefined,
     work: readonly RelationCounters[],
   ): RelationAccesses[] {
     return [...(relations?.values() ?? [])].flatMap((relation) => {
