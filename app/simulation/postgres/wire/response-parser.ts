@@ -132,6 +132,8 @@ export class PgResponseParser {
   asynchronousMessages = noMessages
   /** Unlike the other fields, this list grows until its reader empties it. */
   readonly notifications: PgNotification[] = []
+  /** The latest reported value of each setting. */
+  readonly #settings = new Map<string, string>()
   readonly #port: PostgresTransport
   readonly #dates: RealmDateConstructor
 
@@ -190,7 +192,10 @@ export class PgResponseParser {
         }
         case pgMessageTypes.parameterStatus: {
           const [setting = '', value = ''] = port.text(body, end - 1).split('\0')
-          this.#addAsynchronousMessage({ setting, value })
+          // Unlike a server, PGlite also reports a value that has not changed.
+          if (this.#settings.get(setting) !== value)
+            this.#addAsynchronousMessage({ setting, value })
+          this.#settings.set(setting, value)
           break
         }
         case pgMessageTypes.rowDescription:
