@@ -1,6 +1,6 @@
 /**
- * The reference model's database. It runs statements serially, and a transaction holds it
- * exclusively.
+ * The reference model's database. It works on one statement at a time. Each instance has a pool of
+ * connections, and a transaction keeps one of them. The programs' statements never wait for a lock.
  */
 import type { ReferenceInstance } from './instance.ts'
 import type { ReferenceSimulator } from './simulator.ts'
@@ -21,6 +21,8 @@ export const referenceDatabaseCosts = {
   rowUs: 2,
   commitUs: 800,
 } as const
+
+export const referencePoolSize = 4
 
 export interface ReferenceTransaction {
   /** The number of inserted rows that are not committed yet. */
@@ -43,6 +45,20 @@ interface Job {
   readonly done: (rows: number) => void
 }
 
+interface Connection {
+  /** The job that it has sent to the database, or null. */
+  job: Job | null
+  transaction: ReferenceTransaction | null
+  /** The further statements of its transaction. */
+  inbox: Job[]
+}
+
+interface Pool {
+  readonly connections: Connection[]
+  /** The jobs that wait for a connection. */
+  waiting: Job[]
+}
+
 const getStatementText = (operation: ReferenceDatabaseOperation) =>
   operation in referenceStatements
     ? referenceStatements[operation as keyof typeof referenceStatements]
@@ -53,10 +69,10 @@ const getStatementText = (operation: ReferenceDatabaseOperation) =>
 export class ReferenceDatabase {
   readonly #run: ReferenceSimulator
   #rows = 0
-  #holder: { instance: ReferenceInstance; transaction: ReferenceTransaction } | null = null
   #isBusy = false
-  #waiting: Job[] = []
-  #transactionJobs: Job[] = []
+  readonly #pools = new Map<ReferenceInstance, Pool>()
+  /** The connections whose jobs wait for the database. */
+  readonly #queue: Connection[] = []
 
   constructor(run: ReferenceSimulator) {
     this.#run = run
@@ -76,49 +92,71 @@ export class ReferenceDatabase {
     this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#arrive(job))
   }
 
-  /** Closes a crashed instance's connection after the statements that it has already sent. */
+  /** Closes a crashed instance's connections after the statements that it has already sent. */
   close(instance: ReferenceInstance): void {
     const job: Job = { instance, operation: 'gone', n: 0, transaction: null, done: () => {} }
     this.#run.at(this.#run.now + referenceDatabaseCosts.linkUs, null, () => this.#close(job))
   }
 
+  #getPool(instance: ReferenceInstance): Pool {
+    const pool = this.#pools.get(instance) ?? {
+      connections: Array.from({ length: referencePoolSize }, () => ({
+        job: null,
+        transaction: null,
+        inbox: [],
+      })),
+      waiting: [],
+    }
+    this.#pools.set(instance, pool)
+    return pool
+  }
+
   #arrive(job: Job): void {
-    const { transaction } = job
-    if (transaction !== null && transaction === this.#holder?.transaction)
-      this.#transactionJobs.push(job)
-    else this.#waiting.push(job)
-    this.#next()
+    const pool = this.#getPool(job.instance)
+    if (job.transaction === null || job.operation === 'begin') pool.waiting.push(job)
+    else pool.connections.find((it) => it.transaction === job.transaction)!.inbox.push(job)
+    this.#assignJobs(pool)
   }
 
   #close(job: Job): void {
-    const { instance } = job
-    this.#waiting = this.#waiting.filter(
-      (queued) => queued.instance !== instance || queued.transaction === null,
-    )
-    if (this.#holder?.instance === instance) this.#transactionJobs = [job]
-    this.#next()
+    const pool = this.#getPool(job.instance)
+    pool.waiting = []
+    for (const connection of pool.connections) connection.inbox = [job]
+    this.#assignJobs(pool)
   }
 
-  #next(): void {
-    if (this.#isBusy) return
-    const job = (this.#holder === null ? this.#waiting : this.#transactionJobs).shift()
-    if (job === undefined) return
+  /** Gives each idle connection its next job, and starts one if the database is free. */
+  #assignJobs({ connections, waiting }: Pool): void {
+    for (const connection of connections) {
+      if (connection.job !== null) continue
+      connection.job =
+        (connection.transaction === null ? waiting : connection.inbox).shift() ?? null
+      if (connection.job !== null) this.#queue.push(connection)
+    }
+    if (!this.#isBusy && this.#queue.length > 0) this.#start(this.#queue.shift()!)
+  }
+
+  #start(connection: Connection): void {
     const run = this.#run
+    const job = connection.job!
     this.#isBusy = true
     const { rows, costUs } = this.#execute(job)
+    if (!(job.operation in referenceStatements))
+      connection.transaction = job.operation === 'begin' ? job.transaction : null
     run.write('execute', job.instance.name, getStatementText(job.operation))
     run.at(run.now + Math.round(costUs * job.instance.slowness), null, () => {
       this.#isBusy = false
+      connection.job = null
       if (job.operation !== 'gone')
         run.at(run.now + referenceDatabaseCosts.linkUs, job.instance, () => {
           run.write('rows', job.instance.name, getStatementText(job.operation))
           job.done(rows)
         })
-      this.#next()
+      this.#assignJobs(this.#getPool(job.instance))
     })
   }
 
-  #execute({ instance, operation, n, transaction }: Job): {
+  #execute({ operation, n, transaction }: Job): {
     rows: number
     costUs: number
   } {
@@ -134,15 +172,10 @@ export class ReferenceDatabase {
         if (transaction === null) this.#rows++
         else transaction.inserted++
         return { rows, costUs: statementUs + rowUs + (transaction === null ? commitUs : 0) }
-      case 'begin':
-        this.#holder = { instance, transaction: transaction! }
-        return { rows, costUs: statementUs }
       case 'commit':
         this.#rows += inserted
-        this.#holder = null
         return { rows, costUs: statementUs + (inserted > 0 ? commitUs : 0) }
       default:
-        this.#holder = null
         return { rows, costUs: statementUs }
     }
   }

@@ -5,7 +5,7 @@ import { SimulatedDatabases } from '../../app/simulation/postgres/simulated-data
 import { prepareDatabase } from '../../app/simulation/session/realm-api.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixtures.ts'
-import { referenceDatabaseCosts, referenceMigration } from './database.ts'
+import { referenceDatabaseCosts, referenceMigration, referencePoolSize } from './database.ts'
 import { databaseServiceName } from './program.ts'
 
 /**
@@ -28,6 +28,7 @@ export class RandomProgramPostgres {
       services: [databaseServiceName],
       isShared: false,
       extensions: [],
+      poolSize: referencePoolSize,
     }
     const table = { service: databaseServiceName, sql: referenceMigration, line: 1 }
     const prepared = prepareDatabase(plan, database.port, { migrations: [table] })

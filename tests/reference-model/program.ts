@@ -138,10 +138,8 @@ export function generateRandomProgram(seed: number): RandomProgram {
   const faults = random.chance(0.7) ? generateRandomFaults(random, names) : []
   const program = { seed, endMs: 150, services, latencyMs, arrivals, faults }
   // Partitions of up to 15 ms end before a retransmission, those of up to 0.6 s delay messages, and
-  // those of up to 9 s break connections. Programs with a database are scaled less, because the
-  // database rejects statements that wait for seconds.
-  const maxFactor = withDatabase < 0 ? 600 : 40
-  return scaleProgramTimes(program, [1, 40, maxFactor, maxFactor][random.below(4)]!)
+  // those of up to 9 s break connections.
+  return scaleProgramTimes(program, [1, 40, 600, 600][random.below(4)]!)
 }
 
 function generateConsumer(

@@ -21,7 +21,13 @@ test('reuses cached databases and supports runs that exceed the cache size', asy
   const rss = vi.spyOn(process.memoryUsage, 'rss').mockReturnValue(0)
   const pool = new DatabasePool(image)
   const run = async (...names: string[]) => {
-    const plans = names.map((name) => ({ name, services: [name], isShared: false, extensions: [] }))
+    const plans = names.map((name) => ({
+      name,
+      services: [name],
+      isShared: false,
+      extensions: [],
+      poolSize: 4,
+    }))
     const prepared = await pool.prepare(realm, plans, { migrations: [] })
     if (isRunProblem(prepared)) throw new Error(prepared.message)
     await pool.restore(prepared, 1)
@@ -37,7 +43,7 @@ test('reuses cached databases and supports runs that exceed the cache size', asy
 
 test('hands over an empty database and gives the next run a different one', async () => {
   const pool = new DatabasePool(image)
-  const plan = { name: 'order', services: ['order'], isShared: false, extensions: [] }
+  const plan = { name: 'order', services: ['order'], isShared: false, extensions: [], poolSize: 4 }
   const migrations = [{ service: 'order', sql: 'create table orders (id int)', line: 1 }]
   const limits = { rows: 9, bytes: 999, cellBytes: 99 }
   const hasTable = (port: PostgresTransport) =>

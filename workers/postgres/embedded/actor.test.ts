@@ -1,27 +1,27 @@
 /** Tests the actor on a real embedded database: ordering, transactions, crashes, and costs. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { TestDatabaseScheduler } from './test-scheduler.ts'
+import { getOutcome, TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = scheduler.prepare(database, {
+  state = scheduler.prepare({
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   sessionA = new DbSession('order', 'order#1')
   sessionB = new DbSession('order', 'order#2')
 })
@@ -41,10 +41,9 @@ test('executes one statement at a time in arrival order', () => {
     '2.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '2.2 order#1: insert into orders values ($1) → 23505 (0.2)',
   ])
-  scheduler.actor.assertNotStuck()
 })
 
-test('holds the connection for a whole transaction and charges for the commit', () => {
+test('overlaps transactions, and charges for the commit of one that wrote', () => {
   scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [1.5, insert, [1]],
@@ -52,18 +51,20 @@ test('holds the connection for a whole transaction and charges for the commit', 
   ])
   const { jobs } = scheduler.transaction(sessionB, 30, [
     [2, 'begin'],
+    [3, count],
     [7, count],
     [8, 'commit'],
   ])
   expect(scheduler.run()).toEqual([
     '1.0 order#1: begin → 0 (0.2)',
     '1.5 order#1: insert into orders values ($1) → 1 (0.2)',
+    '2.0 order#2: begin → 0 (0.2)',
+    '3.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '5.0 order#1: commit → 0 (1.0)',
-    '6.0 order#2: begin → 0 (0.2)',
     '7.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '8.0 order#2: commit → 0 (0.2)',
   ])
-  expect(jobs[1]!.result?.rows).toEqual([{ n: 1 }])
+  expect(jobs.slice(1, 3).map(getOutcome)).toEqual([[{ n: 0 }], [{ n: 1 }]])
 })
 
 test('discards changes on rollback', () => {
@@ -77,25 +78,15 @@ test('discards changes on rollback', () => {
 })
 
 // A disconnect arrives after everything that the instance sent before it.
-test('drops a queued transaction when its instance crashes', () => {
-  // order#2's BEGIN waits from 2 ms, and order#2 crashes at 3 ms. order#1 commits at 5 ms.
-  scheduler.transaction(sessionA, 12, [
-    [1, 'begin'],
-    [5, 'commit'],
-  ])
-  const { transaction, jobs } = scheduler.transaction(sessionB, 30, [[2, 'begin']])
-  const standalone = scheduler.send(2.5, sessionB, insert, [7])
-  scheduler.crash(3, sessionB)
-  expect(scheduler.run()).toEqual([
-    '1.0 order#1: begin → 0 (0.2)',
-    '5.0 order#1: commit → 0 (0.2)',
-    '5.2 order#2: insert into orders values ($1) → 1 (1.0)',
-  ])
+test('runs what a crashed instance has sent, and drops what waited in its pool', () => {
+  scheduler.send(1, sessionA, insert, [1])
+  const { transaction } = scheduler.transaction(sessionB, 30, [[1.1, 'begin']])
+  const jobs = [2, 3, 4, 5].map((id) => scheduler.send(1.2, sessionB, insert, [id]))
+  scheduler.crash(1.5, sessionB)
+  scheduler.run()
   expect(transaction.state).toBe('over')
-  expect(jobs[0]!.isAnswered).toBe(false)
-  // The standalone statement had already been sent, so it runs.
-  expect(standalone.executedMs).toBe(5.2)
-  scheduler.actor.assertNotStuck()
+  expect(jobs.map(({ executedMs }) => executedMs >= 0)).toEqual([true, true, true, false])
+  expect(scheduler.query(sessionA, count)).toEqual([{ n: 4 }])
 })
 
 test('rolls back an open transaction and drops its waiting statement on a crash', () => {
@@ -110,14 +101,13 @@ test('rolls back an open transaction and drops its waiting statement on a crash'
   expect(scheduler.run()).toEqual([
     '1.0 order#1: begin → 0 (0.2)',
     '2.0 order#1: insert into orders values ($1) → 1 (0.2)',
-    '2.2 order#1: gone → 0 (0.2)',
-    '2.4 order#2: select count(*)::int as n from orders → 1 (0.2)',
+    '2.2 order#2: select count(*)::int as n from orders → 1 (0.2)',
+    '2.4 order#1: gone → 0 (0.2)',
   ])
   expect(transaction.state).toBe('over')
   expect(jobs[2]!.executedMs).toBe(-1)
   expect(late.transaction.state).toBe('over')
   expect(scheduler.query(sessionB, count)).toEqual([{ n: 0 }])
-  scheduler.actor.assertNotStuck()
 })
 
 test('keeps a commit that executed before the crash but was not acknowledged', () => {
@@ -132,57 +122,30 @@ test('keeps a commit that executed before the crash but was not acknowledged', (
   expect(scheduler.query(sessionB, count)).toEqual([{ n: 1 }])
 })
 
-test('explains that a statement is waiting for its own transaction', () => {
-  scheduler.transaction(sessionA, 12, [[1, 'begin']])
-  const outsideTransaction = scheduler.send(2, sessionA, insert, [1], { line: 14 })
-  const second = scheduler.transaction(sessionA, 15, [[2, 'begin']])
-  const other = scheduler.send(3, sessionB, count, [], { line: 50 })
+test('queues the jobs of an instance while all connections of its pool are in use', () => {
+  for (const endMs of [9, 5, 9, 9]) {
+    scheduler.transaction(sessionA, 12, [
+      [1, 'begin'],
+      [endMs, 'commit'],
+    ])
+  }
+  const queued = [1, 2].map(() => scheduler.send(2, sessionA, count))
+  const other = scheduler.send(3, sessionB, count)
+  scheduler.run(4)
+  expect(scheduler.actor.waitingFor(queued[0]!)).toBe(
+    'waits for the connection pool of order#1, which has no free connection (pool size 4)',
+  )
   scheduler.run()
-  const { actor } = scheduler
-  const where = 'waits for the transaction opened at line 12 of order.ts'
-  expect(actor.waiting()).toEqual([outsideTransaction, second.jobs[0], other])
-  expect(actor.blockedBy(outsideTransaction)?.line).toBe(12)
-  expect(actor.waitingFor(outsideTransaction)).toBe(
-    `${where}, which belongs to the same instance (inside a transaction, use tx.query)`,
-  )
-  expect(actor.waitingFor(second.jobs[0]!)).toBe(
-    `${where}, which belongs to the same instance (inside a transaction, do not nest db.transaction calls)`,
-  )
-  expect(actor.waitingFor(other)).toBe(`${where}, which order#1 has not ended`)
-  actor.failWaitingJob(outsideTransaction)
-  expect(outsideTransaction.isAnswered).toBe(true)
-  expect(outsideTransaction.error).toMatchObject({
-    code: '55P03',
-    message: expect.stringContaining(where),
-  })
-  actor.failWaitingJob(second.jobs[0]!)
-  expect(second.transaction.state).toBe('over')
-  scheduler.transaction(sessionA, 12, [])
-  expect(actor.waiting()).toEqual([other])
-  expect(() => actor.failWaitingJob(outsideTransaction)).toThrow()
+  expect([other, ...queued].map(({ executedMs }) => executedMs)).toEqual([3, 5.2, 5.402])
 })
 
 test('identifies the statement that a job is waiting for', () => {
   scheduler.send(1, sessionA, insert, [1], { line: 8 })
   const waiting = scheduler.send(1, sessionB, count)
-  let reason: string | null = null
-  scheduler.send(1.5, sessionB, count)
-  const { arrive } = scheduler.actor
-  scheduler.actor.arrive = (job) => {
-    arrive.call(scheduler.actor, job)
-    reason ??= scheduler.actor.waitingFor(waiting)
-  }
+  scheduler.run(1.5)
+  expect(scheduler.actor.waitingFor(waiting)).toBe('waits for the statement at line 8 of order.ts')
   scheduler.run()
-  scheduler.actor.arrive = arrive
-  expect(reason).toBe('waits for the statement at line 8 of order.ts')
   expect(scheduler.actor.waitingFor(waiting)).toBeNull()
-})
-
-test('fails an assertion if a crashed instance holds the connection', () => {
-  scheduler.transaction(sessionA, 12, [[1, 'begin']])
-  scheduler.run()
-  sessionA.isOpen = false
-  expect(() => scheduler.actor.assertNotStuck()).toThrow('order#1 has exited but still holds')
 })
 
 // The transaction status comes from ReadyForQuery.
@@ -231,19 +194,16 @@ test('fails a commit that violates a deferred constraint', () => {
   ])
   scheduler.run()
   expect(jobs[2]!.error).toMatchObject({ code: '23503', table: 'lines' })
-  scheduler.actor.assertNotStuck()
   expect(scheduler.query(sessionA, 'select * from lines')).toEqual([])
 })
 
-test('rejects statements that follow the end of their transaction, before other jobs run', () => {
+test('rejects statements that follow the end of their transaction', () => {
   const { jobs } = scheduler.transaction(sessionA, 12, [
     [1, 'begin'],
     [1.05, 'commit'],
     [1.1, count],
     [9, count],
   ])
-  const other = scheduler.send(1.02, sessionB, count)
   scheduler.run()
   expect(jobs.slice(2).map(({ error }) => error?.code)).toEqual(['25P01', '25P01'])
-  expect(other.executedMs).toBeGreaterThan(jobs[2]!.executedMs)
 })

@@ -1,6 +1,6 @@
 /** Tests which statements are charged for a commit, and the effect of VACUUM. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -15,16 +15,16 @@ const migration = `
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { costs: { statementUs: 0, rowUs: 0, commitUs } })
-  state = scheduler.prepare(database, { order: migration })
+  state = scheduler.prepare({ order: migration })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())
@@ -49,7 +49,7 @@ test.each([
   const standalone = scheduler.send(0, session, sql)
   scheduler.run()
   expect([standalone.error, standalone.costUs]).toEqual([null, expected])
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   const { jobs } = scheduler.transaction(session, 1, [
     [0, 'begin'],
     [1, sql],
@@ -59,11 +59,17 @@ test.each([
   expect(jobs.map(({ costUs }) => costUs)).toEqual([0, 0, expected])
 })
 
-test('does not charge a read for the catalog changes of a session switch', () => {
-  scheduler.query(session, 'create temp table mine (v int)')
-  const read = scheduler.send(10, new DbSession('order', 'order#2'), 'select count(*) from t')
+test('does not charge a read for the writes that happen while it waits', () => {
+  const read = scheduler.send(0, session, 'select count(*) from t, pg_sleep(1)')
+  scheduler.send(10, session, 'insert into t values (0)')
   scheduler.run()
   expect(read.costUs).toBe(0)
+})
+
+test('charges for the commit of a write that precedes a wait', () => {
+  const job = scheduler.send(0, session, 'select put(), pg_sleep(1)')
+  scheduler.run()
+  expect(job.costUs).toBe(commitUs)
 })
 
 test.each(['none', 'migrate'] as const)('VACUUM marks pages as all-visible (%s)', (control) => {

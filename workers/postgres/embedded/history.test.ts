@@ -2,7 +2,7 @@
 /** Tests the row history, and that enabling it has no other observable effect. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -17,17 +17,17 @@ insert into parts (item) values (1), (1), (2)`
 let database: EmbeddedDatabase
 let withoutHistory: TestDatabaseScheduler
 let withHistory: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let orderSession: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   withoutHistory = new TestDatabaseScheduler(database)
-  state = withoutHistory.prepare(database, { order: tables })
+  state = withoutHistory.prepare({ order: tables })
   withHistory = new TestDatabaseScheduler(database, { history: true })
 })
 beforeEach(() => {
-  withHistory.restart(database, state)
+  withHistory.restart(state)
   orderSession = new DbSession('order', 'order')
 })
 afterAll(() => database.close())
@@ -45,8 +45,8 @@ test('includes the initial rows in the table shapes', () => {
       table: 'items',
       key: [0],
       rows: [
-        ['1', 'first', null, null, '2026-01-01 00:00:00+00'],
-        ['2', null, null, null, '2026-01-01 00:00:00+00'],
+        ['1', 'first', null, null, '2026-01-01 00:00:00.000001+00'],
+        ['2', null, null, null, '2026-01-01 00:00:00.000001+00'],
       ],
     },
     {
@@ -81,16 +81,16 @@ test('records inserts, updates, upserts, cascades, merges, and truncations', () 
   expect(takeChanges()).toMatchInlineSnapshot(`
     [
       "items insert · → 3|a, "b" \\ (c)|1.50|{"x y",NULL}|2026-01-01 00:00:00+00",
-      "items update 1|first|null|null|2026-01-01 00:00:00+00 → 1|first!|null|null|2026-01-01 00:00:00+00",
-      "items update 2|null|null|null|2026-01-01 00:00:00+00 → 2|null|null|null|2026-01-01 00:00:00+00",
+      "items update 1|first|null|null|2026-01-01 00:00:00.000001+00 → 1|first!|null|null|2026-01-01 00:00:00.000001+00",
+      "items update 2|null|null|null|2026-01-01 00:00:00.000001+00 → 2|null|null|null|2026-01-01 00:00:00.000001+00",
       "items update 3|a, "b" \\ (c)|1.50|{"x y",NULL}|2026-01-01 00:00:00+00 → 3|new|1.50|{"x y",NULL}|2026-01-01 00:00:00+00",
       "items insert · → 4||null|null|2026-01-01 00:00:00.002006+00",
-      "items delete 1|first!|null|null|2026-01-01 00:00:00+00 → ·",
+      "items delete 1|first!|null|null|2026-01-01 00:00:00.000001+00 → ·",
       "parts delete 1|1|null → ·",
       "parts delete 2|1|null → ·",
       "items delete 3|new|1.50|{"x y",NULL}|2026-01-01 00:00:00+00 → ·",
       "items insert · → 9|null|null|null|2026-01-01 00:00:00.004012+00",
-      "items delete 2|null|null|null|2026-01-01 00:00:00+00 → ·",
+      "items delete 2|null|null|null|2026-01-01 00:00:00.000001+00 → ·",
       "items delete 4||null|null|2026-01-01 00:00:00.002006+00 → ·",
       "items delete 9|null|null|null|2026-01-01 00:00:00.004012+00 → ·",
       "parts delete 3|2|null → ·",
@@ -123,6 +123,23 @@ test('records only committed changes', () => {
   expect(takeChanges().map((line) => line.split('|').slice(0, 2).join('|'))).toEqual([
     'items insert · → 10|kept',
     'items insert · → 12|kept too',
+  ])
+})
+
+test('records overlapping transactions in the order of their commits', () => {
+  const update = (id: number, name: string) => `update parts set j = '"${name}"' where id = ${id}`
+  withHistory.transaction(orderSession, 12, [
+    [1, 'begin'],
+    [2, update(1, 'first')],
+    [9, 'commit'],
+  ])
+  withHistory.send(3, orderSession, update(1, 'waited'))
+  withHistory.send(4, orderSession, update(2, 'other'))
+  withHistory.run()
+  expect(takeChanges()).toEqual([
+    'parts update 2|1|null → 2|1|"other"',
+    'parts update 1|1|null → 1|1|"first"',
+    'parts update 1|1|"first" → 1|1|"waited"',
   ])
 })
 
@@ -249,22 +266,24 @@ const program = [
  * history notices.
  */
 function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
-  scheduler.restart(database, state, seed)
+  scheduler.restart(state, seed)
   const session = new DbSession('order', 'order')
+  session.asynchronousMessages = []
   const responses: string[] = []
   const { port } = database
-  const { exec } = port
-  port.exec = (length) => {
-    const size = exec.call(port, length)
-    for (let at = 0; at < size; ) {
+  const { send } = port
+  port.send = (processId, length) => {
+    const reply = send.call(port, processId, length)
+    for (let at = 0; at < reply.length; ) {
       const end = at + 1 + port.responseBuffer.readInt32BE(at + 1)
       const response = port.responseBuffer.toString('latin1', at, end)
       // A plan lists the triggers that ran, and the actor removes those lines.
-      const isHistory = /^N.*HIST|Trigger orrery_|"Triggers":/s.test(response)
+      // Reported settings are compared as the client receives them.
+      const isHistory = /^S|^N.*HIST|Trigger orrery_|"Triggers":/s.test(response)
       if (!isHistory) responses.push(response)
       at = end
     }
-    return size
+    return reply
   }
   try {
     const jobs = program.map((sql, i) => scheduler.send(10 * i, session, sql))
@@ -285,10 +304,11 @@ function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
     expect(jobs.at(-1)!.error?.code).toBe('22012')
     return {
       answers: responses,
+      messages: session.asynchronousMessages,
       jobs: jobs.map(({ costUs, result, error }) => ({ costUs, result, error })),
     }
   } finally {
-    port.exec = exec
+    port.send = send
   }
 }
 

@@ -5,23 +5,24 @@ import { readdirSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
-import { allowExtensionsSql } from '../../../app/simulation/postgres/sql/roles.ts'
 import {
   findPgExtensionBundles,
   pgExtensionBundles,
 } from '../../../app/simulation/postgres/sql/supported-extensions.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { hashDatabaseState, loadTestPostgresImage } from './test-fixtures.ts'
-import { TestDatabaseScheduler } from './test-scheduler.ts'
+import { getOutcome, TestDatabaseScheduler } from './test-scheduler.ts'
 
 const orderSession = new DbSession('order', 'order')
 const extensionNames = ['citext', 'pg_trgm', 'pgcrypto', 'uuid-ossp']
 const migration = extensionNames.map((name) => `create extension "${name}";`).join('')
+const usesExtensions = `encode(digest('a', 'md5'), 'hex') as digest, 'A'::citext = 'a' as citext,
+  show_limit()::text as limit`
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 
 /** Boots a database, installs the bundles, and applies a service's migration. */
 async function openDatabase(bundles: readonly string[], sql: string) {
@@ -31,7 +32,7 @@ async function openDatabase(bundles: readonly string[], sql: string) {
   return {
     newDatabase,
     timeline: newScheduler,
-    prepared: newScheduler.prepare(newDatabase, { order: sql }),
+    prepared: newScheduler.prepare({ order: sql }),
   }
 }
 
@@ -55,7 +56,7 @@ test('finds CREATE EXTENSION regardless of case, quoting, and escapes', () => {
 
 test('returns the same results from extension functions after a restore', () => {
   const query = () => {
-    scheduler.restart(database, state)
+    scheduler.restart(state)
     return scheduler.query(
       orderSession,
       `select 'ADA'::citext = 'ada' as citext, similarity('orrery', 'orrerie')::text as trgm,
@@ -75,14 +76,48 @@ test('returns the same results from extension functions after a restore', () => 
   expect(query()).toEqual(first)
 })
 
+test.each([
+  ['loads an extension and then waits', `select ${usesExtensions}, pg_advisory_xact_lock(1)`],
+  ['waits and then loads an extension', `select pg_advisory_xact_lock(1), ${usesExtensions}`],
+])('resumes a backend that %s while another uses it', (_name, sql) => {
+  scheduler.restart(state)
+  const [holder, waiter, third] = [1, 2, 3].map((n) => new DbSession('order', `order#${n}`))
+  scheduler.query(holder!, 'select pg_advisory_lock(1)')
+  const waiting = scheduler.send(1, waiter!, sql)
+  scheduler.send(2, third!, 'select set_limit(0.9)')
+  const other = scheduler.send(3, third!, `select ${usesExtensions}`)
+  scheduler.crash(10, holder!)
+  scheduler.run()
+  const common = { digest: createHash('md5').update('a').digest('hex'), citext: true }
+  expect(getOutcome(waiting)).toMatchObject([{ ...common, limit: '0.3' }])
+  expect(getOutcome(other)).toEqual([{ ...common, limit: '0.9' }])
+  expect(waiting.executedMs).toBe(10)
+})
+
+test('resumes a backend that is the first to load a library', async () => {
+  const { newDatabase, timeline } = await openDatabase(['hstore'], 'select 1')
+  const sql = `do $$ begin
+    create extension hstore; perform 'a=>1'::hstore -> 'a'; perform pg_sleep(1); end $$`
+  const waiting = timeline.send(0, orderSession, sql)
+  const other = timeline.send(
+    1,
+    orderSession,
+    "select to_tsvector('english', 'cats')::text as words",
+  )
+  timeline.run()
+  expect([waiting, other].map(getOutcome)).toEqual([[], [{ words: "'cat':1" }]])
+  expect(timeline.query(orderSession, "select 'a=>1'::hstore -> 'a' as a")).toEqual([{ a: '1' }])
+  newDatabase.close()
+})
+
 test('produces byte-identical databases from the same steps', async () => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   const {
     newDatabase,
     timeline: newScheduler,
     prepared,
   } = await openDatabase(findPgExtensionBundles(migration), migration)
-  newScheduler.restart(newDatabase, prepared)
+  newScheduler.restart(prepared)
   expect(hashDatabaseState(newDatabase)).toBe(hashDatabaseState(database))
   // A rebuilt database is also identical.
   await newDatabase.rebuild()
@@ -113,9 +148,9 @@ test('shares extensions between services that share a database', async () => {
   const newScheduler = new TestDatabaseScheduler(newDatabase, {
     isShared: true,
     services: ['order', 'stock'],
+    extensions: ['citext'],
   })
-  newScheduler.actor.createRoles()
-  newScheduler.actor.connection.queryAsOwner(allowExtensionsSql)
+  newScheduler.prepare({})
   const stock = new DbSession('stock', 'stock')
   for (const session of [orderSession, stock]) {
     expect(newScheduler.query(session, 'create extension if not exists citext')).toEqual([])
@@ -125,7 +160,7 @@ test('shares extensions between services that share a database', async () => {
 })
 
 test('explains why an extension is not available', () => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   expect(scheduler.query(orderSession, 'create extension postgis')).toBe(
     `0A000 extension "postgis" is not available: only extensions that ship with PostgreSQL are supported, such as pgcrypto, citext, hstore, and pg_trgm`,
   )

@@ -2,17 +2,13 @@
 /** Tests the cost of statements by the number of pages that they access. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import {
   type DatabaseJobKind,
   DbSession,
   DbTransaction,
 } from '../../../app/simulation/postgres/session-types.ts'
 import { listRowPages } from '../../../app/simulation/postgres/tables/list-row-pages.ts'
-import type {
-  RelationCounters,
-  RelationFile,
-} from '../../../app/simulation/postgres/wire/transport-interface.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
 import { TestDatabaseScheduler } from './test-scheduler.ts'
@@ -24,7 +20,7 @@ const tables = `
   create table small (id integer primary key)`
 
 let database: EmbeddedDatabase
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let order: DbSession
 
 /** Schedulers with row history (as in a displayed run) and without it (as in a sweep). */
@@ -33,9 +29,12 @@ const schedulers = new Map<boolean, TestDatabaseScheduler>()
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   for (const history of [false, true]) {
-    schedulers.set(history, new TestDatabaseScheduler(database, { history, costs }))
+    schedulers.set(
+      history,
+      new TestDatabaseScheduler(database, { history, describesRelations: history, costs }),
+    )
   }
-  state = schedulers.get(false)!.prepare(database, { order: tables })
+  state = schedulers.get(false)!.prepare({ order: tables })
 })
 beforeEach(() => {
   order = new DbSession('order', 'order')
@@ -44,7 +43,7 @@ afterAll(() => database.close())
 
 function startRun(history = false): TestDatabaseScheduler {
   const scheduler = schedulers.get(history)!
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   return scheduler
 }
 
@@ -63,7 +62,8 @@ test('charges every page for each full scan and only a few pages for a key looku
     "select (pg_relation_size('orders') / 8192)::integer as size",
   ) as { size: number }[] as [{ size: number }]
   expect(size).toBeGreaterThan(50)
-  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
+  // As on a server, a new backend reads the metapage of the index to plan its first query.
+  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size + 1)
   expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
   expect(countPages(scheduler, 'select amount from orders where id = 7')).toBeLessThan(5)
   expect(countPages(scheduler, 'select 1 as one')).toBe(0)
@@ -159,8 +159,8 @@ test('only a run with history describes the relations, and it counts the same pa
   const [plain, described] = [false, true].map((history) => {
     const scheduler = startRun(history)
     const session = new DbSession('order', 'order')
-    const jobs = [7, 8].map((id) => scheduler.send(id, session, `table orders limit ${id}`))
-    jobs.push(scheduler.send(9, session, 'select amount from orders where id = 7'))
+    const jobs = [10, 20].map((id) => scheduler.send(id, session, `table orders limit ${id}`))
+    jobs.push(scheduler.send(30, session, 'select amount from orders where id = 7'))
     scheduler.run()
     return jobs
   })
@@ -177,15 +177,21 @@ test('only a run with history describes the relations, and it counts the same pa
 const total = (name: string): string =>
   `(pg_stat_get_${name}(oid) + pg_stat_get_xact_${name}(oid))::int`
 const countersSql = `
-  select oid::int as id, pg_relation_filepath(oid) as path, relname as name,
+  select oid::int as id, relname as name,
     relkind in ('r', 'm', 'i') and pg_table_is_visible(oid) as "isShown",
     greatest(reltuples, 0)::int as "estimatedRows", pg_get_indexdef(oid, 1, true) as key,
-    ${total('blocks_fetched')} as accesses, ${total('tuples_returned')} as examined,
-    ${total('tuples_inserted')} as inserted, (pg_relation_size(oid) / 8192)::int as pages,
-    ${total('tuples_updated')} + ${total('tuples_deleted')} as changed
+    ${total('blocks_fetched')} as accesses, (pg_relation_size(oid) / 8192)::int as pages
   from pg_class where oid >= 16384 order by oid`
-type QueriedRelation = RelationFile &
-  RelationCounters & { name: string; isShown: boolean; estimatedRows: number; key: string | null }
+
+interface QueriedRelation {
+  readonly id: number
+  readonly name: string
+  readonly isShown: boolean
+  readonly estimatedRows: number
+  readonly key: string | null
+  readonly accesses: number
+  readonly pages: number
+}
 
 const bulk = 'insert into t (k, v) select n, md5(n::text) from generate_series(1, 200) n'
 const read = 'select sum(length(v)), (select amount from orders where id = 7) from t'
@@ -208,8 +214,11 @@ const mixedSteps = [
 
 test('agrees with a query of the statistics across schema changes and rollbacks', () => {
   const scheduler = startRun(true)
-  const { connection } = scheduler.actor
-  const queryCounters = () => connection.queryInSession(order, countersSql) as QueriedRelation[]
+  const queryCounters = (options = {}) => {
+    const job = scheduler.send(scheduler.nowUs() / 1000, order, countersSql, [], options)
+    scheduler.run()
+    return job.result!.rows as QueriedRelation[]
+  }
   scheduler.query(order, 'create table t (id serial primary key, k int, v text)')
   const orders = fc.shuffledSubarray(mixedSteps, { minLength: mixedSteps.length })
   let before = queryCounters()
@@ -223,8 +232,7 @@ test('agrees with a query of the statistics across schema changes and rollbacks'
       scheduler.run()
       expect(job.error === null, sql).toBe(sql !== 'select 1 / 0')
       if (job.error !== null) continue
-      const now = queryCounters()
-      expect(now, sql).toMatchObject(database.port.createCounterReader(now)(connection.isIdle))
+      const now = queryCounters(transaction?.state === 'open' ? { transaction } : {})
       const expected = now
         .filter(({ isShown }) => isShown)
         .map(({ id, name, pages, estimatedRows, accesses, key }) => ({
@@ -238,6 +246,40 @@ test('agrees with a query of the statistics across schema changes and rollbacks'
   }
 })
 
+test.each([
+  'alter table orders add column note text',
+  'create table more (id int primary key); lock table orders',
+])('counts the pages of other tables without waiting for `%s`', (script) => {
+  const scheduler = startRun(true)
+  const steps = ['begin', 'table orders limit 1', ...script.split('; ')]
+  scheduler.transaction(order, 1, [
+    ...steps.map((sql): [number, string] => [0, sql]),
+    [5_000, 'commit'],
+  ])
+  scheduler.send(1_000, order, 'create table unrelated (id int)')
+  const write = scheduler.send(2_000, order, 'insert into small values (1)')
+  const read = scheduler.send(6_000, order, 'select amount from orders where id = 7')
+  scheduler.run()
+  expect(write.executedMs).toBe(2_000)
+  expect(read.relations).toContainEqual(
+    expect.objectContaining({
+      name: 'orders_pkey',
+      index: expect.objectContaining({ keys: ['id'] }),
+    }),
+  )
+})
+
+test('charges a statement that has waited only for its own pages', () => {
+  const scheduler = startRun()
+  const sql = 'select sum(amount), pg_sleep(1) from orders'
+  countPages(scheduler, 'table orders limit 1')
+  const expected = countPages(scheduler, 'select sum(amount) from orders')
+  const waiting = scheduler.send(1_000, order, sql)
+  scheduler.send(1_500, order, 'select max(address) from orders')
+  scheduler.run()
+  expect(waiting.pages).toBe(expected)
+})
+
 test('sends nothing besides the statement while the schema is unchanged', () => {
   const scheduler = startRun(true)
   countPages(scheduler, 'table small')
@@ -249,10 +291,10 @@ test('sends nothing besides the statement while the schema is unchanged', () => 
 })
 
 test('locates the pages of rows, and explains an invalid condition', () => {
-  const { connection } = startRun().actor
-  expect(listRowPages(connection, 'order', 'orders', 'id in (1, $1, 100)', [2])).toEqual([
+  const { owner } = startRun().actor
+  expect(listRowPages(owner, 'order', 'orders', 'id in (1, $1, 100)', [2])).toEqual([
     { page: 0, rows: 2 },
     { page: 1, rows: 1 },
   ])
-  expect(() => listRowPages(connection, 'order', 'orders', 'price = 1', [])).toThrow('"price"')
+  expect(() => listRowPages(owner, 'order', 'orders', 'price = 1', [])).toThrow('"price"')
 })

@@ -3,19 +3,18 @@
  * them.
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import type { CompletedReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
+import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
+import { readNextTransactionId } from './backend-state.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
-import {
-  pgSharedMemoryOffsets,
-  wasmConstantsEndAddress,
-  wasmStackFloorAddress,
-} from './memory-layout.ts'
-import { memoryChunkBytes } from './memory-snapshot.ts'
+import { addresses, offsets, stackRange, variablesRange } from './pglite-internals.ts'
 import {
   hashDatabaseState,
   loadTestPostgresImage,
   queryPrintableText,
   queryRawBytes,
 } from './test-fixtures.ts'
+import { chunkBytes } from './tracked-memory.ts'
 
 let database: EmbeddedDatabase
 let hash: string
@@ -33,21 +32,114 @@ beforeAll(async () => {
 beforeEach(() => void database.restore())
 afterAll(() => database.close())
 
+const getSystem = () => database.instance!.system
+const connect = (): number => database.port.connect('postgres', []).processId
+
+function send(processId: number, sql: string): CompletedReply & { readonly text: string } {
+  const wire = new PgMessageWriter(database.port)
+  wire.query(sql)
+  const reply = database.port.send(processId, wire.take()) as CompletedReply
+  return { ...reply, text: database.port.text(0, reply.length) }
+}
+
 test('finds the end of the constants and the stack at the expected addresses', () => {
   // This is the last string of the last linked library.
   const lastConstant = getMemory().indexOf('St9type_info')
-  expect(lastConstant - (lastConstant % memoryChunkBytes)).toBe(wasmConstantsEndAddress)
-  const stackEnd = database.instance!.module.stackSave() - (8 << 20)
-  expect(Math.ceil(stackEnd / memoryChunkBytes) * memoryChunkBytes).toBe(wasmStackFloorAddress)
+  expect(lastConstant - (lastConstant % chunkBytes)).toBe(variablesRange.from)
+  // The frames of `main` remain on the stack.
+  expect(stackRange.to - database.instance!.module.stackSave()).toBe(1_888)
+  expect(stackRange.to - stackRange.from).toBe(8 << 20)
 })
 
-test.each(Object.entries(pgSharedMemoryOffsets))(
-  'finds %s at offset %i of shared memory',
-  (name, at) => {
-    const sql = `select 'at ' || off || ';' from pg_shmem_allocations where name = '${name}'`
-    expect(queryPrintableText(database, sql)).toContain(`at ${at};`)
-  },
-)
+test('does not write to the constants, which all backends share', () => {
+  const readConstants = () => Buffer.from(getMemory().subarray(chunkBytes, variablesRange.from))
+  const before = readConstants()
+  send(connect(), `insert into t default values; select upper('a' collate "en_US"); select 1/0`)
+  expect(readConstants().equals(before)).toBe(true)
+})
+
+test('reads each timeout from its own variable', () => {
+  const sql = `set statement_timeout = 1001; set transaction_timeout = 1002; set lock_timeout = 1003;
+    set idle_in_transaction_session_timeout = 1004; set idle_session_timeout = 1005`
+  expect(send(connect(), sql).timeouts).toEqual({
+    statement: 1_001,
+    transaction: 1_002,
+    idleInTransaction: 1_004,
+    idleSession: 1_005,
+  })
+})
+
+test('reads the next transaction ID', () => {
+  const next = readNextTransactionId(getSystem().memory)
+  expect(queryPrintableText(database, "select 'id ' || txid_current() || ';'")).toContain(
+    `id ${next};`,
+  )
+})
+
+test('reads the counters of a table, including those of savepoints', () => {
+  const id = connect()
+  database.port.countsRelations = true
+  const { relations, text } = send(
+    id,
+    `create table u (n int); commit;
+    begin; insert into u select generate_series(1, 70); savepoint a;
+    insert into u select generate_series(101, 103); update u set n = 0 where n <= 5; savepoint b;
+    delete from u where n between 10 and 20;
+    select 'pages ' || pg_stat_get_xact_blocks_fetched('u'::regclass) || ';'`,
+  )
+  const committed = send(id, 'commit').relations
+  database.port.countsRelations = false
+  const accesses = Number(/pages (\d+);/.exec(text)![1])
+  const expected = [{ accesses, examined: 2 * 73, inserted: 73, changed: 5 + 11 }]
+  expect(relations).toMatchObject(expected)
+  expect(committed).toMatchObject(expected)
+})
+
+test('publishes the statistics of a backend as soon as it is idle', () => {
+  const id = connect()
+  send(id, 'create table u (n int)')
+  for (const n of [1, 2]) send(id, `insert into u values (${n})`)
+  const sql = "select 'rows ' || n_tup_ins from pg_stat_user_tables where relname = 'u'"
+  expect(send(connect(), sql).text).toContain('rows 2')
+})
+
+test('counts the statements that access a table', () => {
+  const sql = 'do $$ begin perform from t; perform random(); delete from t; end $$'
+  expect(send(connect(), sql).tableStatements).toBe(2)
+})
+
+test("gives a backend its ID and its start time, and hides the owner's", () => {
+  database.port.clock(1_234_567)
+  const id = connect()
+  const sql = `select string_agg(concat_ws(' ', pid, pg_backend_pid(), usename, datname,
+    backend_start, backend_type), ',') || ';' from pg_stat_activity`
+  expect(send(id, sql).text).toContain(
+    `${id} ${id} postgres postgres 2026-01-01 00:00:01.234567+00 client backend;`,
+  )
+  const { memory } = getSystem()
+  expect(memory.readInt32(memory.readInt32(addresses.MyLatch) + offsets.Latch.owner_pid)).toBe(id)
+})
+
+test('does not run the exit handlers of the owner when a backend exits', () => {
+  const id = connect()
+  database.port.signal(id, 'terminate')
+  expect(database.port.resume(id).state).toBe('ended')
+  const sql = `select 'size ' || (pg_stat_file('postmaster.pid')).size,
+    'state ' || (pg_control_checkpoint()).checkpoint_lsn`
+  const afterExit = queryPrintableText(database, sql)
+  database.restore()
+  expect(afterExit).toMatch(/size \d+.*state \w/)
+  expect(afterExit).toBe(queryPrintableText(database, sql))
+})
+
+test('sets errno if a signal has no receiver', () => {
+  const id = connect()
+  // PostgreSQL still lists the backend, so it calls `kill` and reports the error.
+  getSystem().processes.exit()
+  expect(queryPrintableText(database, `select pg_cancel_backend(${id})`)).toContain(
+    'No such process',
+  )
+})
 
 test.each([
   ['insert into t default values; update t set id = -id; delete from t', false],
@@ -72,22 +164,25 @@ test.each([
   expect(hashDatabaseState(database)).toBe(hash)
 })
 
-test('restores a modified byte in every page of the variables and the heap', () => {
-  const { module, breakAt } = database.instance!
-  const stack = module.stackSave()
-  for (let at = wasmConstantsEndAddress; at < getMemory().readUInt32LE(breakAt); at += 4_096) {
-    if (at < wasmStackFloorAddress || at > stack) getMemory()[at]! ^= 1
-  }
-  expect(hashDatabaseState(database)).not.toBe(hash)
-  database.restore()
-  expect(hashDatabaseState(database)).toBe(hash)
+test('restores a modified byte in every page that a backend can write', () => {
+  connect()
+  const [snapshot, expected] = [database.takeSnapshot(), hashDatabaseState(database)]
+  for (const { from, to } of getSystem().touchWritableRanges())
+    for (let at = from; at < to; at += 4_096) getMemory()[at]! ^= 1
+  expect(hashDatabaseState(database)).not.toBe(expected)
+  expect(database.restore(snapshot)).toBe(true)
+  expect(hashDatabaseState(database)).toBe(expected)
 })
 
-test('restores the stack to its greatest depth, even after an overflow', () => {
-  const top = database.instance!.module.stackSave()
-  for (const bottom of [top - (2 << 20), wasmConstantsEndAddress >> 1]) {
-    for (let at = top; at > bottom; at -= 300_000) getMemory()[at]! ^= 1
-    database.restore()
-    expect(hashDatabaseState(database)).toBe(hash)
+test('restores the stack to its greatest depth, and asks for a rebuild after an overflow', async () => {
+  const useStack = (bottom: number) => {
+    for (let at = stackRange.to - 1; at > bottom; at -= 100_000) getMemory()[at]! ^= 1
   }
+  useStack(stackRange.to - (2 << 20))
+  expect(database.restore()).toBe(true)
+  expect(hashDatabaseState(database)).toBe(hash)
+  useStack(variablesRange.from >> 1)
+  expect(database.restore()).toBe(false)
+  await database.rebuild()
+  expect(hashDatabaseState(database)).toBe(hash)
 })

@@ -6,7 +6,6 @@
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { beforeAll, expect, test } from 'vitest'
-import { imageBootstrapSql } from '../../../app/simulation/postgres/sql/bootstrap-sql.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { webAssemblyApi } from './pglite-types.ts'
 import {
@@ -171,15 +170,13 @@ test('restores a backend that has terminated', () => {
   expect(fingerprintProbe(restored)).toEqual(fresh)
 })
 
-test('rebuilds the instance if a library was loaded after the snapshot', async () => {
+test('restores an instance in which a library was loaded after the snapshot', async () => {
   const database = await createDatabase()
   database.port.clock(5_000)
-  queryRawBytes(database, "load 'pgoutput'")
-  expect(database.restore()).toBe(false)
-  await database.rebuild()
-  expect(fingerprintProbe(database)).toEqual(fresh)
+  expect(queryPrintableText(database, "load 'pgoutput'")).not.toContain('ERROR')
   expect(database.restore()).toBe(true)
-  expect(fingerprintProbe(database)).toEqual(fresh)
+  // The libraries that the probe loads now have other addresses, which SQL cannot observe.
+  expect(fingerprintProbe(database)).toMatchObject({ before: fresh.before, said: fresh.said })
   database.close()
 })
 
@@ -258,7 +255,6 @@ test('leaves globals unchanged', async () => {
 })
 
 test("contains Orrery's functions and no template databases", () => {
-  expect(imageBootstrapSql).toContain('pg_sleep')
   restored.restore()
   expect(
     queryPrintableText(restored, 'select string_agg(datname, $$,$$) from pg_database'),

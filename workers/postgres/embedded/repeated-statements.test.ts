@@ -1,6 +1,6 @@
 /** A statement that is sent again is evaluated again, as it is when `pg` sends it. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -11,16 +11,16 @@ const migration = `create table orders (id int primary key, item text not null d
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let session: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)
-  state = scheduler.prepare(database, { order: migration })
+  state = scheduler.prepare({ order: migration })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   session = new DbSession('order', 'order#1')
 })
 afterAll(() => database.close())

@@ -1,7 +1,11 @@
 /** The table lists that are cached with a snapshot give the same results as new lists. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
+import {
+  createTableLocator,
+  readFinalTables,
+} from '../../../app/simulation/postgres/tables/read-tables.ts'
 import { type CachedTableList, copyFinalTables, listTablesForCopy } from '../copy-tables.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -14,16 +18,16 @@ const session = new DbSession('order', 'order')
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let listed: CachedTableList
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)
-  state = scheduler.prepare(database, { order: migration })
+  state = scheduler.prepare({ order: migration })
   listed = listTablesForCopy(database)
 })
-beforeEach(() => scheduler.restart(database, state))
+beforeEach(() => scheduler.restart(state))
 afterAll(() => database.close())
 
 const names = new Set(['orders', 'notes', 'goods', 'bills'])
@@ -58,17 +62,20 @@ describe('reads the final tables after a schema change', () => {
     for (const statement of sql.split('; ')) expect(scheduler.query(session, statement)).toEqual([])
     const changed = readTables()
     expect(JSON.stringify(changed)).toContain(expectedText)
-    // Compare with an actor that has no cached list.
-    const uncached = new TestDatabaseScheduler(database)
-    expect({ ...uncached.actor.finalTables().tables.order }).toEqual(changed.tables)
-    expect(uncached.actor.finalTables().tableDefinitions).toEqual(changed.shapes)
+    const uncached = readFinalTables(
+      scheduler.actor.owner,
+      createTableLocator(['order'], false),
+      null,
+    )
+    expect({ ...uncached.tables.order }).toEqual(changed.tables)
+    expect(uncached.tableDefinitions).toEqual(changed.shapes)
   })
 })
 
 test('reuses the cached table list if only rows changed', () => {
   scheduler.query(session, "insert into orders values (2, 'b'), (1, 'a')")
   let bytes = 0
-  database.port.watch = (_, sent) => (bytes += sent.length)
+  database.port.watch = (operation) => (bytes += operation.bytes.length)
   const { tables } = scheduler.actor.finalTables()
   expect({ ...tables.order }).toEqual({
     orders: [
@@ -83,7 +90,7 @@ test('reuses the cached table list if only rows changed', () => {
 
 test('reads the tables after a session discards its state', () => {
   for (const sql of ['deallocate all', 'discard all']) {
-    scheduler.restart(database, state)
+    scheduler.restart(state)
     scheduler.query(session, sql)
     scheduler.query(session, "insert into orders values (1, 'a')")
     expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
@@ -92,7 +99,7 @@ test('reads the tables after a session discards its state', () => {
 
 test('reads the tables after a rebuild', async () => {
   await database.rebuild()
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   scheduler.query(session, "insert into orders values (1, 'a')")
   expect(readTables().tables.orders).toEqual([{ id: 1, item: 'a' }])
 })

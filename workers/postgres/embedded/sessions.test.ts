@@ -1,10 +1,7 @@
 // @module-tag slow
-/**
- * Sessions share one connection, but each has its own settings, temporary tables, and locks until
- * it ends.
- */
+/** Each session has its own settings, temporary tables, and locks until it ends. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -12,17 +9,17 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)
-  state = scheduler.prepare(database, { order: 'create table seen (id text)' })
+  state = scheduler.prepare({ order: 'create table seen (id text)' })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   sessionA = new DbSession('order', 'order#1')
   sessionB = new DbSession('order', 'order#2')
 })
@@ -49,8 +46,7 @@ test('isolates settings by session, however they are set', () => {
   expect(scheduler.query(sessionB, read)).toEqual([{ me: 'two', zone: 'UTC', memory: '4MB' }])
   crashSession(sessionA)
   const restarted = new DbSession('order', 'order#1')
-  // A custom setting that the session never set reads as an empty string here.
-  expect(scheduler.query(restarted, read)).toEqual([{ me: '', zone: 'UTC', memory: '4MB' }])
+  expect(scheduler.query(restarted, read)).toEqual([{ me: null, zone: 'UTC', memory: '4MB' }])
 })
 
 test('isolates the search path by session', () => {
@@ -83,7 +79,7 @@ test('isolates temporary tables, lets them shadow permanent tables, and drops th
   expect(scheduler.query(restarted, countTempTablesSql)).toEqual([{ n: 1 }])
 })
 
-test('isolates prepared statements and closes holdable cursors on a session switch', () => {
+test('isolates prepared statements and holdable cursors', () => {
   scheduler.query(sessionA, 'prepare mine (int) as select $1 + 1 as n')
   scheduler.query(sessionB, 'prepare mine as select 10 as n')
   expect(scheduler.query(sessionA, 'execute mine (1)')).toEqual([{ n: 2 }])
@@ -91,7 +87,7 @@ test('isolates prepared statements and closes holdable cursors on a session swit
   scheduler.query(sessionA, 'declare c cursor with hold for select 1 as n')
   expect(scheduler.query(sessionA, 'fetch c')).toEqual([{ n: 1 }])
   expect(scheduler.query(sessionB, 'fetch c')).toMatch(/^34000/)
-  expect(scheduler.query(sessionA, 'fetch c')).toMatch(/^34000 .*another instance/)
+  expect(scheduler.query(sessionA, 'fetch c')).toEqual([])
 })
 
 describe('advisory locks', () => {
@@ -158,9 +154,10 @@ describe('advisory locks', () => {
     const waiting = scheduler.send(1, sessionB, 'select pg_advisory_lock(1)')
     expect(scheduler.run()).toHaveLength(1)
     expect(scheduler.actor.waitingFor(waiting)).toBe(
-      'waits for an advisory lock that order#1 holds',
+      'waits for the advisory lock 1, behind order#1',
     )
     scheduler.query(sessionA, 'select pg_advisory_unlock_all()')
+    scheduler.run()
     expect(waiting.error ?? waiting.result!.rowCount).toBe(1)
     expect(scheduler.query(sessionA, 'select pg_try_advisory_lock(1) as got')).toEqual(
       lockResult(false),
@@ -170,53 +167,40 @@ describe('advisory locks', () => {
   test('detects a deadlock between two sessions', () => {
     scheduler.query(sessionA, 'select pg_advisory_lock(1)')
     scheduler.query(sessionB, 'select pg_advisory_lock(2)')
-    scheduler.send(scheduler.nowUs() / 1000, sessionA, 'select pg_advisory_lock(2)')
-    expect(scheduler.query(sessionB, 'select pg_advisory_lock(1)')).toBe(
-      '40P01 deadlock detected: order#1 waits for a lock held by order#2',
-    )
+    const first = scheduler.send(10, sessionA, 'select pg_advisory_lock(2)')
+    const second = scheduler.send(20, sessionB, 'select pg_advisory_lock(1)')
+    scheduler.run()
+    // The first backend whose deadlock_timeout expires is the victim. It keeps its session lock.
+    expect([first.error?.code, first.executedMs]).toEqual(['40P01', 1_010])
+    expect(second.isAnswered).toBe(false)
   })
 
-  test('rejects a lock wait inside a transaction, because it could never end', () => {
+  test('waits for a lock inside a transaction', () => {
     scheduler.query(sessionA, 'select pg_advisory_lock(1)')
-    const at = scheduler.nowUs() / 1000
     const { jobs } = scheduler.transaction(sessionB, 7, [
-      [at, 'begin'],
-      [at + 1, 'select pg_advisory_xact_lock(2)'],
-      [at + 2, 'select pg_advisory_xact_lock(1)'],
-      [at + 3, 'rollback'],
+      [1, 'begin'],
+      [2, 'select pg_advisory_xact_lock(1)'],
+      [3, 'commit'],
     ])
+    scheduler.crash(10, sessionA)
     scheduler.run()
-    expect(jobs.map(({ error }) => error?.code)).toEqual([undefined, undefined, '55P03', undefined])
-    expect(jobs[2]!.error!.message).toContain(
-      'order#1 holds: acquire the lock before db.transaction',
-    )
+    expect(jobs.map(({ error }) => error)).toEqual([null, null, null])
+    expect(jobs[1]!.executedMs).toBe(10)
   })
 })
 
-test("gives a migration's session state to the first instance", async () => {
+test("ends a migration's session before a run begins", async () => {
   const other = await bootPostgres(await loadTestPostgresImage())
   const otherScheduler = new TestDatabaseScheduler(other)
-  const migration = "create temp table mine (id int); set app.me = 'first'"
-  const prepared = otherScheduler.prepare(other, { order: migration })
-  for (let run = 0; run < 2; run++) {
-    otherScheduler.restart(other, prepared)
-    const session = new DbSession('order', 'order#1')
-    expect(
-      otherScheduler.query(session, "select current_setting('app.me') as me from mine"),
-    ).toEqual([])
-    expect(otherScheduler.query(new DbSession('order', 'order#2'), 'select * from mine')).toMatch(
-      /^42P01/,
-    )
-    expect(otherScheduler.query(session, "select current_setting('app.me') as me")).toEqual([
-      { me: 'first' },
-    ])
-  }
+  otherScheduler.prepare({ order: "create temp table mine (id int); set app.me = 'first'" })
+  expect(otherScheduler.query(sessionA, 'select * from mine')).toMatch(/^42P01/)
+  expect(otherScheduler.query(sessionA, 'show app.me')).toMatch(/^42704/)
   other.close()
 })
 
-test('sends no extra messages for sessions without state', () => {
+test('sends one request for each statement', () => {
   const sql = 'select count(*)::int as n, random() from seen'
-  scheduler.query(sessionA, sql)
+  for (const session of [sessionA, sessionB]) scheduler.query(session, sql)
   let messages = 0
   database.port.watch = () => messages++
   for (let i = 0; i < 5; i++)
@@ -249,18 +233,7 @@ test('isolates LISTEN channels by session', () => {
   ])
 })
 
-test('tolerates settings that cannot be restored', () => {
-  const readOnlySql = "set server_version = '7'"
-  expect(scheduler.query(sessionA, readOnlySql)).toMatch(/^55P02/)
-  expect(scheduler.query(sessionA, "select set_config('server_version', '7', false)")).toMatch(
-    /^55P02/,
-  )
-  scheduler.query(sessionA, "set transaction_isolation = 'serializable'")
-  scheduler.query(sessionA, 'set seed = 0.5')
-  scheduler.query(sessionA, "set app.me = 'one'")
-  for (const session of [sessionB, sessionA])
-    expect(scheduler.query(session, 'select 1 as n')).toEqual([{ n: 1 }])
-  // A failed statement keeps the lock that it acquired.
+test('keeps a session lock that a failed statement has acquired', () => {
   const failingSql = "do $$ begin perform pg_advisory_lock(9); raise exception 'no'; end $$"
   expect(scheduler.query(sessionA, failingSql)).toMatch(/^P0001/)
   expect(scheduler.query(sessionB, 'select pg_try_advisory_lock(9) as got')).toEqual(
@@ -268,12 +241,12 @@ test('tolerates settings that cannot be restored', () => {
   )
 })
 
-test("rejects a DISCARD that would drop another session's temporary tables", () => {
+test('discards only the temporary tables of its own session', () => {
   scheduler.query(sessionA, 'create temp table mine (id int)')
   expect(scheduler.query(sessionA, 'discard temp')).toEqual([])
   expect(scheduler.query(sessionA, 'select * from mine')).toMatch(/^42P01/)
   scheduler.query(sessionA, 'create table pg_temp.mine (id int)')
-  expect(scheduler.query(sessionB, 'discard all')).toMatch(/^0A000 .*drop each table by name/)
+  expect(scheduler.query(sessionB, 'discard all')).toEqual([])
   expect(scheduler.query(sessionA, 'select * from mine')).toEqual([])
 })
 
@@ -293,23 +266,36 @@ test('isolates state that dynamic SQL creates', () => {
   )
   scheduler.query(sessionA, `set "app"."tenant" = 'one'`)
   const read =
-    "select current_setting('work_mem') as memory, current_setting('app.tenant') as tenant"
-  expect(scheduler.query(sessionB, read)).toEqual([{ memory: '4MB', tenant: '' }])
+    "select current_setting('work_mem') as memory, current_setting('app.tenant', true) as tenant"
+  expect(scheduler.query(sessionB, read)).toEqual([{ memory: '4MB', tenant: null }])
   expect(scheduler.query(sessionB, 'execute p')).toMatch(/^26000/)
   expect(scheduler.query(sessionA, read)).toEqual([{ memory: '64kB', tenant: 'one' }])
   expect(scheduler.query(sessionA, 'execute p')).toHaveLength(1)
 })
 
-test.each([
-  ['select pg_backend_pid()', 'share one backend'],
-  ["create function pg_temp.f() returns int language sql as 'select 1'", 'Temporary functions'],
-  ["update pg_settings set setting = '64' where name = 'work_mem'", 'UPDATE pg_settings'],
-  ["select nextval('s'), lastval()", 'currval and lastval'],
-])('warns that `%s` uses shared state', (sql, text) => {
-  scheduler.query(sessionA, 'create sequence s')
-  scheduler.send(10, sessionA, sql, [], { line: 3 })
-  scheduler.run()
-  expect(scheduler.actor.getWarnings(scheduler.nowUs())).toMatchObject([
-    { line: 3, message: expect.stringContaining(text) },
+test('gives each session its own process ID, temporary functions, and random numbers', () => {
+  const sql = 'select pg_backend_pid() as pid, random(), gen_random_uuid() as id'
+  const rows = [sessionA, sessionB].flatMap((session) => scheduler.query(session, sql) as object[])
+  expect(new Set(rows.flatMap(Object.values)).size).toBe(6)
+  scheduler.query(sessionA, "create function pg_temp.f() returns int language sql as 'select 1'")
+  expect(scheduler.query(sessionA, 'select pg_temp.f()')).toEqual([{ f: 1 }])
+  expect(scheduler.query(sessionB, 'select pg_temp.f()')).toMatch(/^3F000/)
+})
+
+test('applies the settings of a role to the sessions that begin afterward', () => {
+  expect(scheduler.query(sessionA, "alter role current_user set work_mem = '1MB'")).toEqual([])
+  expect(scheduler.query(sessionA, 'show work_mem')).toEqual([{ work_mem: '4MB' }])
+  expect(scheduler.query(sessionB, 'show work_mem')).toEqual([{ work_mem: '1MB' }])
+  scheduler.query(sessionB, 'reset all')
+  expect(scheduler.query(sessionB, 'show work_mem')).toEqual([{ work_mem: '1MB' }])
+})
+
+test('reports a setting to its client only when its value changes', () => {
+  sessionA.asynchronousMessages = []
+  for (const name of ['one', 'one', 'two'])
+    scheduler.query(sessionA, `set application_name = ${name}`)
+  expect(sessionA.asynchronousMessages).toEqual([
+    { setting: 'application_name', value: 'one' },
+    { setting: 'application_name', value: 'two' },
   ])
 })

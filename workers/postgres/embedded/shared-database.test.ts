@@ -5,7 +5,7 @@
  */
 import fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -13,7 +13,7 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let order: DbSession
 let stock: DbSession
 
@@ -29,13 +29,13 @@ beforeAll(async () => {
     history: true,
     owners,
   })
-  state = scheduler.prepare(database, {
+  state = scheduler.prepare({
     order: 'create table orders (id int primary key); create table same (who text)',
     stock: 'create table items (id int primary key); create table same (who text)',
   })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   order = new DbSession('order', 'order')
   stock = new DbSession('stock', 'stock')
 })
@@ -68,8 +68,6 @@ test("denies access to another service's table and names the owner", () => {
   expect(scheduler.query(order, 'insert into stock.items values (1)')).toContain('to service stock')
 })
 
-// The role switch needs its own Sync. Otherwise, a failed statement would roll it back, and the
-// next statement would run as the wrong service.
 test('uses the correct role after any kind of failure', () => {
   const failing = ['select 1/0', 'selec', 'select * from nowhere', 'insert into same values (1/0)']
   for (const sql of failing) {
@@ -110,7 +108,7 @@ test('isolates services under any mix of failures, transactions, and settings', 
   })
   fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 8 }), (steps) => {
-      scheduler.restart(database, state)
+      scheduler.restart(state)
       for (const [i, { isOrder, ending, statements }] of steps.entries()) {
         const session = new DbSession(isOrder ? 'order' : 'stock', `${i}`)
         const atMs = 100 * i
@@ -127,21 +125,20 @@ test('isolates services under any mix of failures, transactions, and settings', 
         scheduler.run()
         expect(check.result?.rows).toEqual(identityRows(other.service))
       }
-      scheduler.actor.assertNotStuck()
     }),
     { numRuns: 60 },
   )
 })
 
-test("keeps a transaction's role while other services wait", () => {
+test("keeps a transaction's role while other services run", () => {
   const { jobs } = scheduler.transaction(order, 5, [
     [1, 'begin'],
     [3, whoami],
     [5, 'commit'],
   ])
-  const waiting = scheduler.send(2, stock, whoami)
+  const other = scheduler.send(2, stock, whoami)
   scheduler.run()
   expect(jobs[1]!.result?.rows).toEqual(identityRows('order'))
-  expect(waiting.result?.rows).toEqual(identityRows('stock'))
-  expect(waiting.executedMs).toBe(5.2)
+  expect(other.result?.rows).toEqual(identityRows('stock'))
+  expect(other.executedMs).toBe(2)
 })

@@ -31,9 +31,9 @@ const steps = [
 ]
 
 test('restores memory, files, and descriptors in any order', () => {
-  const states = database.states
   const saved: { state: PostgresSnapshot; hash: string }[] = []
-  const save = () => saved.push({ state: states.take(), hash: hashDatabaseState(database) })
+  const save = () =>
+    saved.push({ state: database.takeSnapshot(), hash: hashDatabaseState(database) })
   save()
   for (const step of steps) {
     queryRawBytes(database, step)
@@ -41,7 +41,7 @@ test('restores memory, files, and descriptors in any order', () => {
   }
   // This order includes forward, backward, and repeated restores.
   for (const i of [10, 0, 5, 3, 9, 1, 1, 7, 2, 10, 4, 8, 6, 0]) {
-    states.restore(saved[i]!.state)
+    database.restore(saved[i]!.state)
     expect({ i, hash: hashDatabaseState(database) }).toEqual({ i, hash: saved[i]!.hash })
     // Changes made after a restore must not affect any snapshot.
     queryRawBytes(
@@ -54,23 +54,22 @@ test('restores memory, files, and descriptors in any order', () => {
 
 test('supports snapshots that branch from a restored snapshot', () => {
   queryRawBytes(database, 'rollback')
-  const states = database.states
   queryRawBytes(database, 'create table branch (a int)')
-  const trunk = states.take()
+  const trunk = database.takeSnapshot()
   queryRawBytes(database, 'insert into branch select generate_series(1, 4000)')
-  const left = states.take()
-  states.restore(trunk)
+  const left = database.takeSnapshot()
+  database.restore(trunk)
   queryRawBytes(database, 'insert into branch values (7), (8)')
-  const right = states.take()
+  const right = database.takeSnapshot()
   const count = () =>
     /(\d+)C\|/.exec(queryPrintableText(database, 'select count(*) from branch'))?.[1]
-  states.restore(left)
+  database.restore(left)
   expect(count()).toBe('4000')
-  states.restore(right)
+  database.restore(right)
   expect(count()).toBe('2')
-  states.restore(trunk)
+  database.restore(trunk)
   expect(count()).toBe('0')
-  states.restore(left)
+  database.restore(left)
   expect(count()).toBe('4000')
 })
 
@@ -91,16 +90,15 @@ test("shares the image's files until a write, which other databases do not see",
 })
 
 test('shares unchanged data between consecutive snapshots', () => {
-  const states = database.states
-  states.take()
+  const earlier = new Set(database.takeSnapshot().memory.values())
   queryRawBytes(database, 'create table small (a int); insert into small values (1)')
-  expect(states.take().ownBytes).toBeLessThan(6 << 20)
+  const own = [...database.takeSnapshot().memory.values()].filter((chunk) => !earlier.has(chunk))
+  expect(Buffer.concat(own).length).toBeLessThan(6 << 20)
 })
 
 test('removes added files on restore and finds a map file once it exists', () => {
-  const states = database.states
   queryRawBytes(database, 'create table growing (a int)')
-  const [before, hash] = [states.take(), hashDatabaseState(database)]
+  const [before, hash] = [database.takeSnapshot(), hashDatabaseState(database)]
   const mapBytes = () =>
     /(\d+)C\|/.exec(queryPrintableText(database, "select pg_relation_size('growing', 'fsm')"))
   for (let attempt = 0; attempt < 2; attempt++) {
@@ -108,7 +106,7 @@ test('removes added files on restore and finds a map file once it exists', () =>
     expect(mapBytes()?.[1]).toBe('0')
     queryRawBytes(database, 'insert into growing select generate_series(1, 1000)')
     expect(mapBytes()?.[1]).toBe('24576')
-    states.restore(before)
+    database.restore(before)
     expect(hashDatabaseState(database)).toBe(hash)
   }
 })

@@ -3,7 +3,7 @@
  * final tables.
  */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -11,27 +11,26 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { owners: new Map([['stock', 'warehouse']]) })
-  state = scheduler.prepare(database, {
+  state = scheduler.prepare({
     order: `create table orders (id int primary key, item text not null default 'tea');
       create table lines (id int references orders deferrable initially deferred)`,
   })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   sessionA = new DbSession('order', 'order#1')
   sessionB = new DbSession('order', 'order#2')
 })
 afterAll(() => database.close())
 
 const insert = 'insert into orders values ($1)'
-const count = 'select count(*)::int as n from orders'
 
 test('applies each migration once per database', () => {
   const appliedSql = [...state.applied].map((key) => key.slice('order\0'.length))
@@ -51,7 +50,6 @@ test('applies each migration once per database', () => {
   expect(open.error).toMatchObject({ code: '0A000' })
   expect(scheduler.query(sessionA, 'select * from extra')).toEqual([{ id: 1 }])
   expect(scheduler.query(sessionA, 'select * from half')).toMatch(/^42P01/)
-  expect(scheduler.actor.applied.size).toBe(2)
 })
 
 test('reflects schema changes in repeated statements', () => {
@@ -92,20 +90,21 @@ test('forgets a schema change that was rolled back', () => {
   expect(scheduler.query(sessionA, all)).toEqual([{ id: 2, item: 'tea' }])
 })
 
-test('charges virtual time for every form of pg_sleep', () => {
-  const asleep = scheduler.send(1, sessionA, 'select pg_sleep($1)', [2.5])
-  const next = scheduler.send(1, sessionB, count)
-  const rest = [
+test('takes virtual time for every form of pg_sleep', () => {
+  const sleepSeconds = [
+    'select pg_sleep(2.5)',
     "select pg_sleep_for('5 minutes')",
     "select pg_sleep_until(now() + interval '1 hour')",
     'select pg_sleep(-1)',
     'select pg_sleep(null)',
     'do $$ begin perform pg_sleep(1); perform pg_sleep(2); end $$',
-  ].map((sql) => scheduler.send(3000, sessionA, sql))
-  scheduler.run()
-  expect(asleep.costUs).toBe(2_500_202)
-  expect(next.executedMs).toBeCloseTo(2501.202, 6)
-  expect(rest.map(({ costUs }) => Math.floor(costUs / 1e6))).toEqual([300, 3600, 0, 0, 3])
+    'select count(pg_sleep(0.01)) from generate_series(1, 200)',
+  ].map((sql) => {
+    const startUs = scheduler.nowUs()
+    scheduler.query(sessionA, sql)
+    return Math.round((scheduler.nowUs() - startUs) / 1e4) / 100
+  })
+  expect(sleepSeconds).toEqual([2.5, 300, 3600, 0, 0, 3, 2])
 })
 
 test('terminates a loop that polls the clock and charges the time that it waited', () => {
@@ -118,10 +117,6 @@ test('terminates a loop that polls the clock and charges the time that it waited
   scheduler.run()
   expect(job.error).toBeNull()
   expect(Math.round(job.costUs / 1000)).toBe(31)
-})
-
-test('denies access to the real pg_sleep', () => {
-  expect(scheduler.query(sessionA, 'select pg_sleep_in_real_time(100)')).toMatch(/^42501/)
 })
 
 test('reports infinite recursion as an error', () => {
@@ -146,14 +141,14 @@ test('rejects COPY FROM STDIN in statements and migrations', () => {
   expect(database.fatal).toBeNull()
 })
 
-test('fails every job after the backend terminates, and recovers after a rebuild', async () => {
-  // In this build, an encoding conversion calls a missing function. It also loads a library that no
-  // snapshot contains, so a restore is not enough.
+test('fails every job after the backend terminates, and recovers in the next run', async () => {
+  // In this build, an encoding conversion calls a missing function.
   expect(scheduler.query(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
   expect(scheduler.query(sessionA, 'select 1')).toMatch(/^57P02 the database has terminated/)
-  expect(database.restore()).toBe(false)
+  scheduler.restart(state)
+  expect(scheduler.query(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
   await database.rebuild()
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   expect(scheduler.query(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])
 })
 
@@ -189,7 +184,7 @@ test('derives time from the virtual clock and randomness from the seed', () => {
   const selectSql = `select now() as now, clock_timestamp() as clock, random() as random,
     gen_random_uuid()::text as uuid, uuidv7()::text as uuid7`
   const query = (atMs: number, seed: number) => {
-    scheduler.restart(database, state, seed)
+    scheduler.restart(state, seed)
     const job = scheduler.send(atMs, sessionA, selectSql)
     scheduler.run()
     return job.result!.rows[0] as { now: Date; clock: Date; random: number; uuid: string }

@@ -1,15 +1,17 @@
-import {
-  EmbeddedDatabaseActor,
-  type EmbeddedDatabaseActorOptions,
-  type EmbeddedDatabaseActorState,
-} from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import { DatabaseActor } from '../../../app/simulation/postgres/backends/database-actor.ts'
+import { migrateDatabase } from '../../../app/simulation/postgres/backends/migrations.ts'
+import type { DatabaseActorOptions } from '../../../app/simulation/postgres/backends/options.ts'
+import type {
+  InitialDatabaseState,
+  PreparedDatabase,
+} from '../../../app/simulation/postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
   type DatabaseActorHost,
   type DatabaseJob,
   type DatabaseJobKind,
   type DatabaseTimeoutHost,
-  DbSession,
+  type DbSession,
   DbTransaction,
 } from '../../../app/simulation/postgres/session-types.ts'
 import { encodeSqlParams } from '../../../app/simulation/postgres/wire/encode-params.ts'
@@ -19,67 +21,80 @@ import type { EmbeddedDatabase } from './database.ts'
 export interface TestDatabaseJob extends DatabaseJob {
   isAnswered: boolean
   executedMs: number
+  answeredMs: number
 }
+
+type TestDatabaseOptions = Omit<DatabaseActorOptions, 'seed'> &
+  Pick<PreparedDatabase, 'services' | 'isShared' | 'poolSize'> & {
+    readonly extensions: readonly string[]
+  }
+
+const defaultOptions: TestDatabaseOptions = {
+  services: ['order'],
+  isShared: false,
+  poolSize: 4,
+  extensions: [],
+  history: false,
+  costs: { statementUs: 200, rowUs: 2, commitUs: 800 },
+  owners: new Map(),
+}
+
+/** Returns the rows of a job, or its error code and message. */
+export const getOutcome = ({ result, error }: DatabaseJob): unknown =>
+  error === null ? result?.rows : `${error.code} ${error.message}`
 
 /** Formats microseconds as milliseconds. */
 const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
 /** A minimal engine for actor tests, which runs an array of events in virtual time. */
 export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob> {
-  readonly actor: EmbeddedDatabaseActor<TestDatabaseJob>
+  /** The actor of the current run, which {@link restart} creates. */
+  actor!: DatabaseActor<TestDatabaseJob>
   /** One line per executed job, with its time, instance, statement, outcome, and cost. */
   readonly executions: string[] = []
   readonly changes: CommittedRowChange[] = []
   /** The factor by which all costs are multiplied, as under a `slow` fault. */
   slowdownFactor = 1
+  /** How long each commit of a write is held, as under an `overlap` fault. */
+  commitHoldUs = 0
   readonly timers: DatabaseTimeoutHost<TestDatabaseJob> = {
     expireAfter: (us, job) => this.#schedule(this.#nowUs + us, () => this.actor.expire(job)),
     getSlowdownFactor: () => this.slowdownFactor,
     createRollback: (job) => ({ ...job, control: 'gone', sql: '', transaction: null }),
   }
+  readonly #database: EmbeddedDatabase
+  readonly #options: TestDatabaseOptions
   #nowUs = 0
   #events: { atUs: number; act: () => void }[] = []
 
-  constructor(database: EmbeddedDatabase, options: Partial<EmbeddedDatabaseActorOptions> = {}) {
-    this.actor = new EmbeddedDatabaseActor(database.port, this, {
-      dates: Date,
-      isShared: false,
-      history: false,
-      costs: { statementUs: 200, rowUs: 2, commitUs: 800 },
-      owners: new Map(),
-      services: ['order'],
-      ...options,
-    })
+  constructor(database: EmbeddedDatabase, options: Partial<TestDatabaseOptions> = {}) {
+    this.#database = database
+    this.#options = { ...defaultOptions, ...options }
   }
 
-  /** Applies the migrations and takes the snapshot from which runs start. */
-  prepare(
-    database: EmbeddedDatabase,
-    migrations: Record<string, string>,
-  ): EmbeddedDatabaseActorState {
-    this.actor.createRoles()
-    for (const [service, sql] of Object.entries(migrations)) {
-      const job = this.send(0, new DbSession(service, service), sql, [], { control: 'migrate' })
-      this.run()
-      if (job.error !== null) throw new Error(job.error.message)
-    }
-    const state = this.actor.state()
-    database.snapshot()
-    this.executions.length = 0
-    this.changes.length = 0
+  /** Applies the migrations, takes the snapshot from which runs start, and starts a run. */
+  prepare(scripts: Record<string, string>): InitialDatabaseState {
+    const migrations = Object.entries(scripts).map(([service, sql]) => ({ service, sql, line: 1 }))
+    const state = migrateDatabase(this.#database.port, this.#options, migrations, () => {})
+    if ('fields' in state) throw new Error(state.fields.message)
+    this.#database.snapshot()
+    this.restart(state)
     return state
   }
 
-  /** Restores the state that {@link prepare} captured. */
-  restart(database: EmbeddedDatabase, state: EmbeddedDatabaseActorState, seed = 1): void {
+  /** Starts a run from the state that {@link prepare} captured. */
+  restart(state: InitialDatabaseState, seed = 1): void {
+    const database = this.#database
     if (!database.restore()) throw new Error('the database could not be restored')
     database.reseed(seed)
-    this.actor.reset(state)
     this.executions.length = 0
     this.changes.length = 0
     this.#events = []
     this.#nowUs = 0
     this.slowdownFactor = 1
+    this.commitHoldUs = 0
+    const prepared = { ...this.#options, name: 'order', port: database.port, state }
+    this.actor = new DatabaseActor(prepared, this, { ...this.#options, seed })
   }
 
   /** Schedules a job to arrive at `atMs`. */
@@ -104,6 +119,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
       costUs: 0,
       isAnswered: false,
       executedMs: -1,
+      answeredMs: -1,
     }
     this.#schedule(Math.round(1000 * atMs), () => this.actor.arrive(job))
     return job
@@ -133,23 +149,18 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     this.send(atMs, session, '', [], { control: 'gone' })
   }
 
-  /** Runs until no events remain. */
-  run(): string[] {
-    for (;;) {
-      // The sort is stable, so simultaneous events stay in insertion order.
-      this.#events.sort((a, b) => a.atUs - b.atUs)
-      const event = this.#events.shift()
-      if (event === undefined) return this.executions
-      this.#nowUs = event.atUs
-      event.act()
-    }
+  /** Runs until no events remain, or up to and including a time. */
+  run(untilMs = Number.POSITIVE_INFINITY): string[] {
+    while (this.#events.some(({ atUs }) => atUs <= 1000 * untilMs)) this.#runNextEvent()
+    if (Number.isFinite(untilMs)) this.#nowUs = 1000 * untilMs
+    return this.executions
   }
 
-  /** Runs one statement now, and returns its rows or its error code and message. */
+  /** Runs one statement now, until it is answered, and returns its {@link getOutcome}. */
   query(session: DbSession, sql: string, params: unknown = []): unknown {
     const job = this.send(this.#nowUs / 1000, session, sql, params)
-    this.run()
-    return job.error === null ? job.result!.rows : `${job.error.code} ${job.error.message}`
+    while (!job.isAnswered && this.#events.length > 0) this.#runNextEvent()
+    return getOutcome(job)
   }
 
   nowUs(): number {
@@ -179,6 +190,23 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   respond(job: TestDatabaseJob): void {
     if (job.isAnswered) throw new Error('a job was completed twice')
     job.isAnswered = true
+    job.answeredMs = this.#nowUs / 1000
+  }
+
+  mayHoldCommit(): boolean {
+    return this.commitHoldUs > 0
+  }
+
+  holdCommit(): number {
+    return this.commitHoldUs
+  }
+
+  #runNextEvent(): void {
+    // The sort is stable, so simultaneous events stay in insertion order.
+    this.#events.sort((a, b) => a.atUs - b.atUs)
+    const { atUs, act } = this.#events.shift()!
+    this.#nowUs = Math.max(this.#nowUs, atUs)
+    act()
   }
 
   #schedule(atUs: number, act: () => void): void {

@@ -1,28 +1,27 @@
 /** PostgreSQL's timeouts on the embedded database, in virtual time. */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { sqlWarningMessages } from '../../../app/simulation/postgres/sql/sql-warnings.ts'
-import { formatTimeout, parseTimeoutMs } from '../../../app/simulation/postgres/timeouts.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
 import { type TestDatabaseJob, TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
+let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { history: true })
-  state = scheduler.prepare(database, {
+  state = scheduler.prepare({
     order: 'create table t (v int unique deferrable initially deferred)',
   })
 })
 beforeEach(() => {
-  scheduler.restart(database, state)
+  scheduler.restart(state)
   sessionA = new DbSession('order', 'order#1')
   sessionB = new DbSession('order', 'order#2')
 })
@@ -93,19 +92,42 @@ describe('statement_timeout', () => {
     scheduler.query(sessionA, 'set statement_timeout = 100')
     scheduler.slowdownFactor = 10
     const startUs = scheduler.nowUs()
-    expect(scheduler.query(sessionA, 'select pg_sleep(0.02)')).toBe(canceled)
+    // Each returned row costs 2 µs, so the statement takes 20 ms at the normal speed.
+    expect(scheduler.query(sessionA, 'select generate_series(1, 10000)')).toBe(canceled)
     expect(scheduler.nowUs() - startUs).toBe(100_000)
   })
 
-  test('runs statements that cannot be in a transaction block, and warns if they are late', () => {
+  test('runs statements that cannot be in a transaction block, and cancels their waits', () => {
     scheduler.query(sessionA, 'set statement_timeout = 100')
     expect(scheduler.query(sessionA, 'vacuum t')).toEqual([])
     expect(scheduler.query(sessionA, 'create index concurrently on t (v)')).toEqual([])
     const sql = 'do $$ begin insert into t values (1); commit; perform pg_sleep(1); end $$'
-    scheduler.send(10, sessionA, sql, [], { line: 9 })
-    scheduler.run()
+    expect(scheduler.query(sessionA, sql)).toBe(canceled)
     expect(scheduler.query(sessionA, 'select v from t')).toEqual([{ v: 1 }])
+    expect(listWarnings()).toEqual([])
+  })
+
+  test('warns if the modeled work of such a statement takes too long', () => {
+    scheduler.query(sessionA, 'set statement_timeout = 100')
+    scheduler.slowdownFactor = 1_000
+    scheduler.send(10, sessionA, 'vacuum t', [], { line: 9 })
+    scheduler.run()
     expect(listWarnings()).toEqual([[9, sqlWarningMessages.notCanceled]])
+  })
+
+  test('cancels a statement that is queued behind the work of another', () => {
+    scheduler.query(sessionA, 'set statement_timeout = 5')
+    scheduler.send(10, sessionB, 'select generate_series(1, 10000)')
+    const queued = scheduler.send(11, sessionA, 'insert into t values (1)')
+    scheduler.run()
+    expect([queued.error?.code, queued.answeredMs]).toEqual(['57014', 16])
+    expect(scheduler.query(sessionA, 'table t')).toEqual([])
+  })
+
+  test('applies as a setting of the role', () => {
+    scheduler.query(sessionA, 'alter role current_user set statement_timeout = 5')
+    expect(scheduler.query(sessionB, 'select generate_series(1, 10000)')).toBe(canceled)
+    expect(scheduler.query(sessionB, 'select pg_sleep(1)')).toBe(canceled)
   })
 })
 
@@ -131,18 +153,15 @@ test('idle_in_transaction_session_timeout rolls back and discards the session st
   const { jobs } = scheduler.transaction(sessionA, 1, [
     [10, 'begin'],
     [50, 'insert into t values (1)'],
-    [90, 'select pg_sleep(0.1)'],
+    [65, 'select pg_sleep(0.125)'],
     [500, 'commit'],
   ])
-  const other = scheduler.send(
-    100,
-    sessionB,
-    'select pg_try_advisory_lock(1) as got, count(*)::int from t',
-  )
+  const other = scheduler.send(100, sessionB, 'select pg_advisory_lock(1)')
   scheduler.run()
   expect(getCodes(jobs)).toEqual(['ok', 'ok', 'ok', '25P03'])
+  // The sleep is answered at 190.2 ms, and the rollback takes 0.2 ms.
   expect(other.executedMs).toBeCloseTo(240.4, 1)
-  expect(other.result!.rows).toEqual([{ got: true, count: 0 }])
+  expect(scheduler.query(sessionB, 'table t')).toEqual([])
   expect(scheduler.query(sessionA, 'show idle_in_transaction_session_timeout')).toEqual([
     { idle_in_transaction_session_timeout: '0' },
   ])
@@ -159,64 +178,40 @@ test.each([
     [60, sql],
     [200, 'commit'],
   ])
-  const other = scheduler.send(1, sessionB, 'select * from t')
+  const other = scheduler.send(30, sessionB, 'insert into t values (1)')
   scheduler.run()
   expect(getCodes(jobs)).toEqual(expected)
-  expect([other.executedMs, other.result!.rows]).toEqual([110.2, []])
+  expect(other.error).toBeNull()
+  expect(Math.floor(other.executedMs)).toBe(110)
 })
 
-test('does not limit a wait for the single connection, and warns about it', () => {
-  scheduler.transaction(sessionA, 1, [
-    [0, 'begin'],
-    [5, 'commit'],
+test('idle_session_timeout ends a session, and the pool opens another', () => {
+  scheduler.query(sessionA, 'set idle_session_timeout = 50')
+  scheduler.send(40, sessionA, 'select pg_advisory_lock(1)')
+  const other = scheduler.send(45, sessionB, 'select pg_advisory_lock(1)')
+  scheduler.run()
+  expect(other.executedMs).toBe(90.202)
+  expect(scheduler.query(sessionA, 'show idle_session_timeout')).toEqual([
+    { idle_session_timeout: '0' },
   ])
-  const { jobs } = scheduler.transaction(sessionB, 8, [
-    [1, 'begin'],
-    [6, 'set local lock_timeout = 2'],
-    [7, 'insert into t values (1)'],
-    [8, 'commit'],
+})
+
+test('idle_session_timeout does not apply inside a transaction', () => {
+  scheduler.query(sessionA, 'set idle_session_timeout = 50')
+  const { jobs } = scheduler.transaction(sessionA, 1, [
+    [10, 'begin'],
+    [500, 'commit'],
   ])
   scheduler.run()
-  expect(getCodes(jobs)).toEqual(['ok', 'ok', 'ok', 'ok'])
-  expect(listWarnings()).toEqual([[8, sqlWarningMessages.queueNotLimited]])
+  expect(getCodes(jobs)).toEqual(['ok', 'ok'])
 })
 
-test.each([
-  ["set idle_session_timeout = '1min'", sqlWarningMessages.idleSession],
-  ['alter role current_user set statement_timeout = 5', sqlWarningMessages.defaultTimeout],
-  ['do $$ begin set local lock_timeout = 5; end $$', sqlWarningMessages.lockTimeoutInRoutine],
-  ['set idle_session_timeout = 0', undefined],
-  ['set lock_timeout = 5', undefined],
-])('reports the expected warning for `%s`', (sql, message) => {
-  scheduler.send(0, sessionA, sql, [], { line: 4 })
+test('lock_timeout applies inside a routine, and to each wait separately', () => {
+  scheduler.query(sessionA, 'select pg_advisory_lock(1), pg_advisory_lock(2)')
+  const sql = `do $$ begin
+    set local lock_timeout = 50; perform pg_advisory_lock(1); perform pg_advisory_lock(2); end $$`
+  const waiting = scheduler.send(10, sessionB, sql)
+  scheduler.send(40, sessionA, 'select pg_advisory_unlock(1)')
   scheduler.run()
-  expect(listWarnings()).toEqual(message === undefined ? [] : [[4, message]])
-})
-
-test('timeout values are parsed and formatted as PostgreSQL does', () => {
-  const valid = [
-    '0',
-    '1500',
-    ' 2 s ',
-    '1.5min',
-    '90000ms',
-    '2500us',
-    '1h',
-    '1d',
-    '0x10',
-    '010',
-    '1e3',
-  ]
-  for (const text of valid) {
-    const shown = scheduler.query(sessionA, "select set_config('lock_timeout', $1, true) as it", [
-      text,
-    ])
-    expect([{ it: formatTimeout(parseTimeoutMs(text)!) }], text).toEqual(shown)
-  }
-  for (const text of ['', 'soon', '-1', '5 S', '30d']) {
-    expect(
-      scheduler.query(sessionA, "select set_config('lock_timeout', $1, true)", [text]),
-    ).toMatch(/^22023/)
-    expect(parseTimeoutMs(text), text).toBeNull()
-  }
+  expect([waiting.error?.code, waiting.executedMs]).toEqual(['55P03', 90.202])
 })

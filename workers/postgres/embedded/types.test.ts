@@ -1,7 +1,6 @@
 /** Tests the round trip of values through PostgreSQL. */
 import fc from 'fast-check'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { EmbeddedDatabaseActorState } from '../../../app/simulation/postgres/embedded/simulated-database.ts'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -9,13 +8,12 @@ import { TestDatabaseScheduler } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
-let state: EmbeddedDatabaseActorState
 const session = new DbSession('order', 'order')
 
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)
-  state = scheduler.prepare(database, { order: 'create table t (id int)' })
+  scheduler.prepare({ order: 'create table t (id int)' })
 })
 afterAll(() => database.close())
 
@@ -140,12 +138,12 @@ test('treats __proto__ and constructor as ordinary column names', () => {
   ])
 })
 
-test('creates dates with the configured class', () => {
+test("creates dates with the class that the realm's globals have when a connection opens", () => {
   class VirtualDate extends Date {}
-  const customScheduler = new TestDatabaseScheduler(database, { dates: VirtualDate })
-  customScheduler.restart(database, state)
-  const [row] = customScheduler.query(session, 'select now() as now') as { now: unknown }[]
-  expect(row!.now).toBeInstanceOf(VirtualDate)
+  vi.stubGlobal('Date', VirtualDate)
+  const rows = scheduler.query(new DbSession('order', 'order#2'), 'select now() as now')
+  vi.unstubAllGlobals()
+  expect(rows).toEqual([{ now: expect.any(VirtualDate) }])
 })
 
 test('sorts by English rules on request and by code point otherwise', () => {

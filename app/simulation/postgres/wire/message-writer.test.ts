@@ -10,7 +10,6 @@ function createRecordingPort(bytes: number): PostgresTransport & { sent: string[
     requestBuffer: new Uint8Array(bytes),
     responseBuffer: new Uint8Array(0),
     waitedUs: 0,
-    rewind: () => false,
     exec(length) {
       const characters = Array.from(this.requestBuffer.subarray(0, length), (byte) =>
         byte > 32 && byte < 127 ? String.fromCharCode(byte) : `\\${byte.toString(16)}`,

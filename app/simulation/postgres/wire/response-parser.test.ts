@@ -150,17 +150,13 @@ test('keeps the first error and the last transaction status', () => {
   expect(answer.status).toBe(PgTransactionStatus.idle)
 })
 
-test('collects sleep and row change notices, and ignores other notices', () => {
+test('collects row change notices, and ignores other notices', () => {
   const { answer } = parse(
-    fields('N', { C: 'SLEEP', M: '1.5' }),
-    fields('N', { C: 'SLEEP', M: 'Infinity' }),
-    fields('N', { C: 'SLEEP', M: '-3' }),
     fields('N', { C: '00000', M: 'table does not exist, skipping' }),
     fields('N', { C: 'HISTI', s: 'public', t: 'orders', M: '(1,"")' }),
     commandComplete('INSERT 0 1'),
     ready('T'),
   )
-  expect(answer.sleptUs).toBe(1_500_000 + 1e15)
   expect(answer.rowChanges).toEqual([
     { code: 'HISTI', schema: 'public', table: 'orders', row: '(1,"")' },
   ])
