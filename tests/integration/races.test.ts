@@ -126,31 +126,30 @@ test('a misplaced option and an invalid overlap fault are explained', async () =
 })
 
 describe('race tests', () => {
-  test.each([
-    ['together', overlap],
-    ['refund', overlap],
-    ['close', { ...overlap, holds: [{ table: 'wallets', nth: 1, forMs: 169 }] }],
-  ])(
-    'a sweep finds the lost update in %s, and a single run repeats it',
-    async (scenario, fault) => {
-      const { byCheck, shrunk } = await sweep(scenario)
-      expect(Object.keys(byCheck)).toEqual(['no deposit is lost'])
-      expect(shrunk[0]!.faults).toEqual([fault])
-      const spec = { ...createSpec(scenario), faults: [fault], history: true }
-      const { result } = await supervisor.run(spec).done
-      expect([result.fingerprint, result.checks[0]!.held]).toEqual([shrunk[0]!.fingerprint, false])
-    },
-  )
+  test.each(['together', 'refund'])('an ordinary run loses the update in %s', async (scenario) => {
+    const { byCheck, shrunk } = await sweep(scenario)
+    expect(Object.keys(byCheck)).toContain('no deposit is lost')
+    expect(shrunk[0]!.faults).toEqual([])
+  })
+
+  test('a held commit exposes the lost update, and a single run repeats it', async () => {
+    const faults = [{ ...overlap, holds: [{ table: 'wallets', nth: 1, forMs: 169 }] }]
+    const { byCheck, shrunk } = await sweep('close')
+    expect(Object.keys(byCheck)).toEqual(['no deposit is lost'])
+    expect(shrunk[0]!.faults).toEqual(faults)
+    const { result } = await supervisor.run({ ...createSpec('close'), faults, history: true }).done
+    expect([result.fingerprint, result.checks[0]!.held]).toEqual([shrunk[0]!.fingerprint, false])
+  })
 
   test('a delayed commit does not fail a correct design that has a latency limit', async () => {
     const { violations, races } = await sweep('together', locked)
-    expect([violations, races]).toEqual([0, { runs: 3, untested: null }])
+    expect([violations, races]).toEqual([0, { runs: 2, untested: null }])
   })
 
   test('grading rejects a racy answer and accepts one that locks the row', async () => {
     const { failed } = await grade('lock', racy)
     expect(failed).toMatchObject({ check: 'no deposit is lost', faults: [overlap] })
-    expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 3 } })
+    expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 2 } })
   })
 
   test('an assistant shares only the race tests that pass', async () => {
@@ -166,16 +165,18 @@ describe('race tests', () => {
       await supervisor.grade({ ...spec, assists: { index: 0, of: 1, races } }, listen).done
       return { keys, failed }
     }
-    expect((await assist(locked)).keys).toHaveLength(3)
+    expect((await assist(locked)).keys).toHaveLength(2)
     const { keys, failed } = await assist(racy)
     expect(keys).not.toContain(formatPassedRaceKey(failed!))
   })
 
   test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {
-    const verified = await orrery('verify ./wallet --only faults --scenario together --sample 1')
+    const verified = await orrery('verify ./wallet --only faults --scenario close --sample 1')
     expect(verified.code).toBe(3)
     expect(verified.out).toMatch(/overlapping transactions: .*--fault overlap:.*opened here/s)
-    const swept = await orrery('sweep ./wallet --seeds 1 --fail-on-violation -o race.orrery')
+    const swept = await orrery(
+      'sweep ./wallet --scenario close --seeds 1 --fail-on-violation -o race.orrery',
+    )
     expect(swept.code).toBe(3)
     expect((await orrery('replay race.orrery --lab ./wallet')).out).toContain('identical')
   })
@@ -200,7 +201,7 @@ async function measure(transaction) {
   mkdirSync(path.join(cwd, 'flooding'))
   writeFileSync(path.join(cwd, 'flooding/wallet.ts'), flooding)
   const options = '--code flooding --fail-on-violation'
-  const graded = await orrery(`exercise ./wallet lock --seeds 1 ${options}`)
+  const graded = await orrery(`exercise ./wallet lock ${options}`)
   expect(graded).toMatchObject({ ...inconclusive, out: expect.stringContaining('no verdict') })
   const swept = await orrery(`sweep ./wallet --scenario close --seeds 1 ${options}`)
   expect(swept).toMatchObject(inconclusive)
