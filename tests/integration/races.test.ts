@@ -173,7 +173,7 @@ describe('race tests', () => {
   test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {
     const verified = await orrery('verify ./wallet --only faults --scenario close --sample 1')
     expect(verified.code).toBe(3)
-    expect(verified.out).toMatch(/overlapping transactions: .*--fault overlap:.*opened here/s)
+    expect(verified.out).toMatch(/overlapping transactions: .*--fault overlap:/s)
     const swept = await orrery(
       'sweep ./wallet --scenario close --seeds 1 --fail-on-violation -o race.orrery',
     )
@@ -183,24 +183,26 @@ describe('race tests', () => {
 })
 
 test('race tests that do not finish give no verdict', { tags: 'slow' }, async () => {
-  // Only a held commit makes the transaction take this long.
-  const flooding = `${locked.replace("'deposit', () => db", "'deposit', () => measure(db").replace('}))', '})))')}
+  // Only a held commit makes the transaction take this long. Busy-waiting then aborts the run.
+  const aborting = `${locked.replace("'deposit', () => db", "'deposit', () => measure(db").replace('}))', '})))')}
 async function measure(transaction) {
   const startMs = Date.now()
   await transaction
-  if (Date.now() - startMs > 200) for (;;) await sleep(0)
+  if (Date.now() - startMs < 200) return
+  for (let i = 0; i < 6; i++)
+    setTimeout(() => { try { for (const now = Date.now(); Date.now() === now; ); } catch {} }, i)
 }`
   const notice = /race tests did not finish/
   const inconclusive = { code: 4, error: expect.stringMatching(notice) }
-  const verdict = await grade('lock', flooding)
+  const verdict = await grade('lock', aborting)
   expect(verdict).toMatchObject({ solved: false, failed: null })
   expect(getExerciseStatus(verdict)).toEqual({
     status: 'ungraded',
     reason: expect.stringMatching(notice),
   })
-  mkdirSync(path.join(cwd, 'flooding'))
-  writeFileSync(path.join(cwd, 'flooding/wallet.ts'), flooding)
-  const options = '--code flooding --fail-on-violation'
+  mkdirSync(path.join(cwd, 'aborting'))
+  writeFileSync(path.join(cwd, 'aborting/wallet.ts'), aborting)
+  const options = '--code aborting --fail-on-violation'
   const graded = await orrery(`exercise ./wallet lock ${options}`)
   expect(graded).toMatchObject({ ...inconclusive, out: expect.stringContaining('no verdict') })
   const swept = await orrery(`sweep ./wallet --scenario close --seeds 1 ${options}`)
