@@ -49,6 +49,21 @@ function startWait(commitMs = 100): { commit: TestDatabaseJob; waiting: TestData
 const signalBackend = (name: string, condition: string) =>
   scheduler.query(observer, `select ${name}(pid) as sent from pg_stat_activity where ${condition}`)
 
+test('serialized transactions let a session release the lock for which one of them waits', () => {
+  scheduler.actor.serializeTransactions()
+  scheduler.send(0, holder, 'select pg_advisory_lock(1)')
+  const { jobs } = scheduler.transaction(waiter, 7, [
+    [1, 'begin'],
+    [2, 'select pg_advisory_xact_lock(1)'],
+    [20, 'commit'],
+  ])
+  const read = scheduler.send(5, observer, 'select 1')
+  scheduler.send(10, holder, 'select pg_advisory_unlock(1)')
+  scheduler.run()
+  expect(Math.floor(jobs[1]!.answeredMs)).toBe(10)
+  expect(read.answeredMs).toBeGreaterThan(20)
+})
+
 describe('capacity', () => {
   test('is not used by a statement that waits for a lock', () => {
     const { waiting } = startWait()

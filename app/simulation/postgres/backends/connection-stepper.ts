@@ -193,9 +193,15 @@ export class ConnectionStepper<J extends DatabaseJob> {
     const holder =
       this.isSerial && [...this.connections].find(({ backend }) => backend.transaction !== null)
     if (!holder) return this.#queue.shift()
-    if (holder.phase !== 'queued') return undefined
-    this.#queue.replace(this.#queue.list().filter((queued) => queued !== holder))
-    return holder
+    // A session can hold an advisory lock outside a transaction, and must be able to release it.
+    const awaited = holder.lockWait?.holders.map(({ session }) => session) ?? []
+    const queue = this.#queue.list()
+    const next = queue.find(
+      (queued) =>
+        queued === holder || (typeof queued !== 'function' && awaited.includes(queued.session)),
+    )
+    this.#queue.replace(queue.filter((queued) => queued !== next))
+    return next
   }
 
   /** Begins or continues a job, until it completes or pauses. */
