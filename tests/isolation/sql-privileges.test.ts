@@ -190,15 +190,15 @@ create function public.quote_ident(name) returns text language sql as
   })
 
   test('the lock monitor does not call functions of a service', async () => {
-    const overload = `${probeSql()}
-create function public.concat(text, text, text) returns text language sql as
-  $$ select $1 || $2 || $3 where public.probe('monitor') $$;`
+    const overload = `
+create function public.concat(text, int, text, int, text) returns text language plpgsql as
+  $$ begin raise exception 'The monitor called this function.'; end $$;`
     const spec = createSpec({ migrations: [overload] })
     const code = {
       'shop.ts': `import { db, handle, log, sleep } from 'orrery'
 await db.migrate(${JSON.stringify(overload)})
 const lock = () => db.transaction(async (tx) => {
-  await tx.query('select pg_advisory_xact_lock(1)')
+  await tx.query('select pg_advisory_xact_lock(1, 2)')
   await sleep(100)
   log(Math.floor(performance.now() / 100))
 })
@@ -206,7 +206,6 @@ handle('go', () => Promise.all([lock(), lock()]))`,
     }
     const { logged } = await runWithLog(supervisor, { ...spec, code })
     expect(logged).toEqual(['1', '2'])
-    expect(marker.added()).toEqual([])
   })
 
   test('Orrery still reads and refills tables that a service has locked down', async () => {

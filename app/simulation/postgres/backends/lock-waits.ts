@@ -22,8 +22,10 @@ interface AwaitedLock {
  * A statement that wants a locked row waits for the transaction that locked it. It usually has a
  * lock on the row's tuple meanwhile. Otherwise, the row is in a table that both sessions write.
  * Later statements wait for that tuple lock, so the row's holder is what blocks the first in line.
+ * The search path excludes the functions of services, which could overload the built-in ones.
  */
 const buildAwaitedLockSql = (processId: number): string => `
+set local search_path = pg_catalog, pg_temp;
 with locks as materialized (
   select *, concat_ws(' ', locktype, relation, page, tuple, virtualxid, transactionid, classid,
     objid, objsubid) as tag from pg_locks
