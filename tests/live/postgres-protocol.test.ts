@@ -139,20 +139,13 @@ async function cancel(client: pg.Client, sql: string): Promise<unknown> {
   }
 }
 
-describe.each([
-  { database: 'the embedded database', labId: 'transactional-outbox', isServer: false },
-  ...(installedPostgresBinaries
-    ? [{ database: 'a server', labId: 'acid-transactions', isServer: true }]
-    : []),
-])('a live lab on $database', { timeout: 120_000 }, ({ labId, isServer }) => {
+describe('a live lab', { timeout: 120_000 }, () => {
   test.skipIf(!installedPostgresBinaries)(
     'answers like PostgreSQL',
     { tags: ['slow'] },
     async () => {
-      const lab = await serveLab(labId)
+      const lab = await serveLab('transactional-outbox')
       const expected = await withRealPostgres(transcribe)
-      // The embedded database does not report a changed setting.
-      if (!isServer) expect(expected['a changed setting']!.pop()).toContain('Asia/Tokyo')
       expect(await transcribe({ connectionString: Object.values(lab.postgres)[0] })).toEqual(
         expected,
       )
@@ -160,8 +153,8 @@ describe.each([
     },
   )
 
-  test('serves node-postgres', { tags: isServer ? ['slow'] : [] }, async () => {
-    const lab = await serveLab(labId)
+  test('serves node-postgres', async () => {
+    const lab = await serveLab('transactional-outbox')
     const config = { connectionString: Object.values(lab.postgres)[0] }
     const first = await connect({ ...config, application_name: 'a b', options: '-c work_mem=5MB' })
     const second = await connect(config)

@@ -1,8 +1,7 @@
 /** `exercise --service` passes correct programs, fails wrong ones, and otherwise says why not. */
 import path from 'node:path'
-import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest'
+import { describe, expect, type TestContext, test } from 'vitest'
 import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { canRunPrograms, runProgram, selectProgram } from './run-program.ts'
@@ -23,9 +22,10 @@ function grade(context: TestContext, service: Service, design: string, ...flags:
 
 const options = { timeout: 900_000, tags: ['slow'] }
 
-describe.skipIf(!canRunPrograms || installedPostgresBinaries === null)('a program', options, () => {
+describe.skipIf(!canRunPrograms)('a program', options, () => {
   test.for<[Service, string]>([
     ['order', 'correct'],
+    ['order', 'idle-transaction'],
     ['account', 'correct'],
     ['ledger', 'correct'],
     ['ledger', 'one-statement'],
@@ -74,15 +74,5 @@ describe.skipIf(!canRunPrograms)('a program gets no verdict', options, () => {
     const { verdict, output } = await grade(context, 'order', 'create-once')
     expect(verdict).toMatchObject({ cause: 'start', reason: expect.stringContaining('again') })
     expect(JSON.stringify(output)).toContain('already exists')
-  })
-
-  test('if its open transaction blocks the embedded database', async (context) => {
-    vi.stubEnv('ORRERY_POSTGRES', undefined)
-    vi.stubEnv('ORRERY_SYSTEM_POSTGRES', '0')
-    // A server that `orrery postgres install` has installed is in the user's cache.
-    vi.stubEnv('XDG_CACHE_HOME', createTestFolder('orrery-program-test-'))
-    onTestFinished(() => void vi.unstubAllEnvs())
-    const { verdict } = await grade(context, 'order', 'idle-transaction')
-    expect(verdict).toMatchObject({ result: 'withheld', cause: 'database' })
   })
 })

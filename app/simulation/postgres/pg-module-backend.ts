@@ -56,6 +56,8 @@ export interface DatabaseDriverPort {
    * `onClosed` runs in a later event, when the database has closed its end.
    */
   closeSession(instance: ServiceInstance, session: DbSession, onClosed?: () => void): void
+  /** Whether an instance waits for a lock of a session. Absent on hosts without live runs. */
+  isBlocking?(session: DbSession, instance: ServiceInstance): boolean
   /** Cancels the current statement of a session. Absent on hosts without live runs. */
   cancelStatement?(instance: ServiceInstance, session: DbSession): void
   begin(instance: ServiceInstance, line: number, session: DbSession): DbTransaction

@@ -651,6 +651,12 @@ export class SimulatedDatabases
     return ''
   }
 
+  isBlocking(session: DbSession, instance: ServiceInstance): boolean {
+    return [...this.#clients.waiting(instance)].some((job) =>
+      getActor(job).isWaitingForSession(job, session),
+    )
+  }
+
   hasMetOutage(instance: ServiceInstance): boolean {
     if (this.#disconnected.has(instance)) return true
     if (!instance.connected) return false

@@ -68,6 +68,8 @@ export class BackendConnection {
   readonly #cluster: PostgresCluster
   readonly #wire: PgMessageWriter
   readonly #evictionError: DatabaseErrorFields
+  /** The value that the backend last reported for each setting. */
+  readonly #reportedSettings = new Map<string, string>()
 
   constructor(cluster: PostgresCluster, evictionError = administratorShutdownError) {
     this.#cluster = cluster
@@ -239,6 +241,7 @@ export class BackendConnection {
       reply = this.#cluster.resume(this.processId)
     }
     response.read(reply.length, description)
+    this.#dropUnchangedSettings()
     if (reply.state === 'ready') {
       this.timeouts.valuesMs = reply.timeouts
       this.relationWork.add(reply.relations, this.isIdle)
@@ -248,6 +251,18 @@ export class BackendConnection {
     response.setError(this.endError)
     response.status = PgTransactionStatus.idle
     return null
+  }
+
+  /** Unlike a server, PGlite also reports a setting that a statement has changed and restored. */
+  #dropUnchangedSettings(): void {
+    const { response } = this
+    if (response.asynchronousMessages.length === 0) return
+    response.asynchronousMessages = response.asynchronousMessages.filter((message) => {
+      if (!('setting' in message)) return true
+      const isChanged = this.#reportedSettings.get(message.setting) !== message.value
+      this.#reportedSettings.set(message.setting, message.value)
+      return isChanged
+    })
   }
 }
 

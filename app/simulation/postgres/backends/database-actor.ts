@@ -219,6 +219,14 @@ export class DatabaseActor<J extends DatabaseJob> {
     return connection?.job === job && connection.lockWait?.isAdvisory === true
   }
 
+  /** Whether a job is waiting for a lock behind another session. */
+  isWaitingForSession(job: J, session: DbSession): boolean {
+    const connection = this.#findOpenConnection(job)
+    if (connection?.job !== job || connection.lockWait === null) return false
+    const holders = this.#stepper.findLockWait(connection)?.holders ?? []
+    return holders.some((holder) => holder.session === session)
+  }
+
   /**
    * Describes why a job is waiting, as a phrase that starts with "waits". Returns null if it is not
    * waiting.

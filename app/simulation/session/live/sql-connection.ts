@@ -127,7 +127,7 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
     if (isClosed || session.status === 'I') return
     const blocked = [...sim.deployment.replicas.values()].find(
       ({ service, instance }) =>
-        service.database === replica.service.database && sim.databases!.blockedBy(instance) !== '',
+        service.database === replica.service.database && session.isBlocking(instance),
     )
     if (blocked === undefined) {
       watchTransaction()

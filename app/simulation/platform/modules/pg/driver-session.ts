@@ -141,6 +141,11 @@ export class DriverSession {
     return this.#session.asynchronousMessages?.splice(0) ?? []
   }
 
+  /** Whether a statement of an instance waits for one of this session's locks. */
+  isBlocking(instance: ServiceInstance): boolean {
+    return this.#port.isBlocking?.(this.#session, instance) ?? false
+  }
+
   /** Fails the current statement, unless it is too late for that. */
   cancel(): void {
     this.#port.cancelStatement?.(this.#instance, this.#session)
