@@ -66,6 +66,7 @@ export function StepEffects(props: {
         )
       ) : (
         <>
+          <LockWaits {...{ event, at }} />
           {run &&
             route &&
             tables.map((table, index) => (
@@ -91,7 +92,6 @@ export function StepEffects(props: {
               {describeEventDetail(trace, event, maxDetailLength)}
             </OriginButton>
           </p>
-          <LockWaits {...{ event, at }} />
           {result && (
             <p className="step-data" data-failed={isFailure(trace, outcome)}>
               ⇒{' '}
