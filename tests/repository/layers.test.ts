@@ -79,6 +79,7 @@ const layers: readonly Layer[] = [
     packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite', 'yauzl'],
   },
   { files: 'workers/consent-records.ts', from: [], packages: ['node:', 'zod'] },
+  { files: 'workers/postgres/server/', from: ['app/', 'workers/'], packages: ['node:', 'pg'] },
   {
     files: 'workers/servers/',
     from: ['app/', 'workers/'],
