@@ -62,8 +62,7 @@ test('charges every page for each full scan and only a few pages for a key looku
     "select (pg_relation_size('orders') / 8192)::integer as size",
   ) as { size: number }[] as [{ size: number }]
   expect(size).toBeGreaterThan(50)
-  // As on a server, a new backend reads the metapage of the index to plan its first query.
-  expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size + 1)
+  // The first query of a connection does not pay for the metapage of the index.
   expect(countPages(scheduler, 'select sum(amount) from orders')).toBe(size)
   expect(countPages(scheduler, 'select amount from orders where id = 7')).toBeLessThan(5)
   expect(countPages(scheduler, 'select 1 as one')).toBe(0)

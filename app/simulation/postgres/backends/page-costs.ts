@@ -35,6 +35,28 @@ select oid::int8::float8 as id, pg_relation_filepath(oid) as path, relkind = 'r'
   end as description
 from pg_catalog.pg_class c where oid >= 16384 order by oid`
 
+/** Lists the tables with indexes that the session can read without waiting for a lock. */
+const indexedTablesSql = `
+select oid::regclass::text as name from pg_catalog.pg_class
+where oid >= 16384 and relkind in ('r', 'm') and relhasindex and relispopulated
+  and pg_table_is_visible(oid) and has_table_privilege(oid, 'select')
+  and oid not in (
+    select coalesce(indrelid, relation)
+    from pg_catalog.pg_locks left join pg_catalog.pg_index on indexrelid = relation
+    where mode = 'AccessExclusiveLock' and relation is not null)
+order by oid`
+
+/**
+ * A new backend reads the metapage of every index of a table when it first plans a query. Reading
+ * them in advance makes a statement cost what it does on a connection that has long been in a pool.
+ */
+function* readMetapages(connection: BackendConnection): PausableWork<void> {
+  const tables = (yield* connection.queryInternal(indexedTablesSql)) as { name: string }[]
+  if (tables.length === 0) return
+  yield* connection.control(tables.map(({ name }) => `select from only ${name} limit 0`).join(';'))
+  connection.relationWork.take()
+}
+
 interface Relation {
   readonly id: number
   /** The result of `pg_relation_filepath`. */
@@ -64,6 +86,7 @@ export class PageCosts {
   readonly #versions = new Map<string, number>()
   /** The size of each relation after the last statement that accessed it. */
   readonly #pageCounts = new Map<number, number>()
+  readonly #usedConnections = new WeakSet<BackendConnection>()
 
   constructor(cluster: PostgresCluster, costs: DatabaseCostsUs, describesRelations: boolean) {
     this.#cluster = cluster
@@ -75,7 +98,12 @@ export class PageCosts {
   *prepare({ session }: DatabaseJob, connection: BackendConnection): PausableWork<void> {
     const { service } = session
     // Inside a transaction, a query could take its snapshot too early.
-    if (!connection.isIdle || this.#isCurrent(service)) return
+    if (!connection.isIdle) return
+    if (!this.#usedConnections.has(connection)) {
+      this.#usedConnections.add(connection)
+      yield* readMetapages(connection)
+    }
+    if (this.#isCurrent(service)) return
     const relations = [...(yield* this.#list(service, connection)).values()]
     for (const relation of relations) this.#pageCounts.set(relation.id, this.#countPages(relation))
     if (connection.response.error === null && !relations.some(({ isLocked }) => isLocked))
