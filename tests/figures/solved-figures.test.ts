@@ -49,8 +49,9 @@ function listExercises(session: LabSession): SolvedRun[] {
     })
 }
 
-const labs = (readSelection('ORRERY_LABS') ?? sampleEvery(16, listLabIds(labsFolder)))
-  .map((id) => readLabFiles(labsFolder, id))
+const labs = (readSelection('ORRERY_LABS') ?? sampleEvery(16, listLabIds(labsFolder))).map((id) =>
+  readLabFiles(labsFolder, id),
+)
 
 test.for(labs)('the solved figures of $id', { timeout: 600_000 }, async (lab) => {
   const session = await openLabSession(supervisor, lab)

@@ -66,23 +66,21 @@ afterAll(() => supervisor.close())
 
 for (const [name, path, ...edits] of mistakes) {
   const [labId, id, variant, file] = path.split('/') as [string, string, string, string]
-  test(
-    `${labId}/${id} rejects a check and an insert in ${name}`,
-    { timeout: 300_000 },
-    async () => {
-      const lab = readLabFiles(labsFolder, labId)
-      const { start, solution } = resolveExerciseEdits(lab.files, {
-        id,
-        editable: [file],
-      } as unknown as Exercise)
-      const changes = edits.map(([find, put]) => ({ file, find, put }))
-      const code = buildAnswerCode(lab.files, { id, variant, ...(start && { start }) }, [
-        ...solution,
-        ...changes,
-      ])
-      const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
-      expect(verdict).toMatchObject({ solved: false, error: null, failed: { problem: null } })
-      expect(verdict.failed!.faults.at(-1)!.kind).toBe('overlap')
-    },
-  )
+  test(`${labId}/${id} rejects a check and an insert in ${name}`, {
+    timeout: 300_000,
+  }, async () => {
+    const lab = readLabFiles(labsFolder, labId)
+    const { start, solution } = resolveExerciseEdits(lab.files, {
+      id,
+      editable: [file],
+    } as unknown as Exercise)
+    const changes = edits.map(([find, put]) => ({ file, find, put }))
+    const code = buildAnswerCode(lab.files, { id, variant, ...(start && { start }) }, [
+      ...solution,
+      ...changes,
+    ])
+    const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
+    expect(verdict).toMatchObject({ solved: false, error: null, failed: { problem: null } })
+    expect(verdict.failed!.faults.at(-1)!.kind).toBe('overlap')
+  })
 }

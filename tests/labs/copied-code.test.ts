@@ -206,23 +206,20 @@ describe('repeated requests', () => {
     expect(JSON.parse(responses[3]!.body)).toMatchObject({ ready: true, missing: [] })
   })
 
-  test(
-    'acid-transactions declines the duplicate of a declined transfer',
-    async () => {
-      const transfer = (atMs: number, id: string, from: string, to: string, amount: number) =>
-        send(atMs, 'bank', 'POST /transfers', { id, from, to, amount })
-      const { statuses } = await runLab('acid-transactions', {
-        inputs: [
-          transfer(300, 't1', 'ann', 'bob', 150),
-          transfer(400, 't2', 'eve', 'ann', 100),
-          transfer(500, 't1', 'ann', 'bob', 150),
-          transfer(600, 't2', 'eve', 'ann', 100),
-          transfer(700, 't3', 'eve', 'nobody', 100),
-        ],
-      })
-      expect(statuses).toEqual([409, 201, 409, 200, 404])
-    },
-  )
+  test('acid-transactions declines the duplicate of a declined transfer', async () => {
+    const transfer = (atMs: number, id: string, from: string, to: string, amount: number) =>
+      send(atMs, 'bank', 'POST /transfers', { id, from, to, amount })
+    const { statuses } = await runLab('acid-transactions', {
+      inputs: [
+        transfer(300, 't1', 'ann', 'bob', 150),
+        transfer(400, 't2', 'eve', 'ann', 100),
+        transfer(500, 't1', 'ann', 'bob', 150),
+        transfer(600, 't2', 'eve', 'ann', 100),
+        transfer(700, 't3', 'eve', 'nobody', 100),
+      ],
+    })
+    expect(statuses).toEqual([409, 201, 409, 200, 404])
+  })
 
   test('shop-evolution finds the order of a repeated checkout with a numeric ID', async () => {
     const item = { customer: 'ann', id: 'i1', product: 'nord-kettle', quantity: 1 }

@@ -21,8 +21,10 @@ const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
 
 // A replay needs a valid lab ID, which the template gets only when it is copied.
-const labs = selectedLabIds
-  .map((id) => ({ ...readLabFiles(labsFolder, id), id: id.replace(/^_/, '') }))
+const labs = selectedLabIds.map((id) => ({
+  ...readLabFiles(labsFolder, id),
+  id: id.replace(/^_/, ''),
+}))
 
 describe.each(sampleEvery(8, labs))('$id', (lab) => {
   test('verdicts survive harmless edits', { timeout }, async () => {

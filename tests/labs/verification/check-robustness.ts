@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { LabSpec } from '../../../app/model/sdk/orrery.d.ts'
 import { getSampleSeed } from '../../../scripts/test/test-plan.mjs'
 import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
-import { isDeepTestRun, isThoroughTestRun, labsFolder } from '../../support/test-scope.ts'
+import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
 import { collectProblems, type LabCheck } from './lab-session.ts'
 
 const maxSampledFaults = 120

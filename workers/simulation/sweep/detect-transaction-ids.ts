@@ -1,8 +1,7 @@
-/** Detects service code that needs a new PostgreSQL server for each run. */
+/** Detects service code that could notice how many transaction IDs a replica uses. */
 import { getLearnerCode } from '../../../app/model/protocol/compiled-module.ts'
 import type { RunInputs } from '../../../app/simulation/session/run-inputs.ts'
 
-/** Transaction IDs keep increasing across runs on a server whose tables are only reloaded. */
 const transactionIdPattern =
   /\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)|\b(?:xmin|xmax|cmin|cmax)\b/i
 
