@@ -1,4 +1,4 @@
-/** Runs statements in several sessions in a given order, on the embedded backends or on a server. */
+/** Runs statements in several sessions in a given order, on embedded backends or on a server. */
 import pg from 'pg'
 import type { BackendReply } from '../../app/simulation/postgres/wire/cluster-interface.ts'
 import { PgMessageWriter } from '../../app/simulation/postgres/wire/message-writer.ts'
@@ -20,7 +20,7 @@ export interface TestSession {
   signal(signal: 'cancel' | 'terminate'): Promise<string>
 }
 
-/** Each backend looks for a deadlock before it counts as blocked, so the last to wait is the victim. */
+/** A backend checks for a deadlock before it counts as blocked, so the last to wait fails. */
 const settings = [
   ['deadlock_timeout', '1ms'],
   ['log_lock_waits', 'on'],

@@ -139,7 +139,7 @@ describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL
       for (const line of log) outcomes.add(line.split(' → ')[1] ?? '')
     })
     await fc.assert(property, { seed: 1, numRuns: isDeepTestRun ? 2_000 : 60, endOnFailure: true })
-    // The sample includes a deadlock, a serialization failure, both timeouts, and a crash in a wait.
+    // The sample has a deadlock, a serialization failure, both timeouts, and a crash in a wait.
     expect([...outcomes]).toEqual(
       expect.arrayContaining([blocked, '40P01', '40001', '55P03', '57014', '57P01', '23505']),
     )

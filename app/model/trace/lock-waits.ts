@@ -5,7 +5,7 @@ import { formatTime } from './text/format-value.ts'
 
 export interface LockIdentity {
   readonly lock: 'row' | 'table' | 'advisory' | 'other'
-  /** The table if it is known, the key of an advisory lock, or else the `locktype` of `pg_locks`. */
+  /** The table if it is known, the key of an advisory lock, or the `locktype` of `pg_locks`. */
   readonly name?: string
 }
 

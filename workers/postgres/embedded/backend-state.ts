@@ -1,4 +1,4 @@
-/** Reads the state of PostgreSQL from its memory, which changes nothing and costs almost nothing. */
+/** Reads the state of PostgreSQL from its memory, which changes nothing and is very fast. */
 import type {
   RelationCounters,
   SessionTimeoutsMs,

@@ -138,7 +138,7 @@ export class EmbeddedDatabase {
     this.port.apply(operation.kind === 'rewind' ? { ...operation, kind: 'seed' } : operation)
   }
 
-  /** Resets the database to the image, which is faster than booting. It can fail as `restore` can. */
+  /** Returns to the image, which is faster than booting. It can fail as `restore` can. */
   resetToImage(): boolean {
     if (this.#loaded === null || !this.restore(this.#loaded.initial)) return false
     this.#start = null

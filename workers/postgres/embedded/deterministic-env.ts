@@ -30,7 +30,7 @@ export interface DeterministicEnvState {
 
 /** The clock and the random number generator of one database. */
 export class DeterministicEnv {
-  /** The time added since {@link setClock} by readings beyond {@link freeReadings} and by sleeps. */
+  /** Time added since {@link setClock} by readings beyond {@link freeReadings} and by sleeps. */
   waitedUs = 0
   #nowUs = 0
   #readings = 0

@@ -63,8 +63,8 @@ export class RaceTester {
   }
 
   /**
-   * A check that also fails if transactions run one at a time does not show a race. For example, a delayed
-   * commit exceeds a latency limit whether or not transactions overlap.
+   * A check that also fails if transactions run one at a time does not show a race. For example,
+   * a delayed commit exceeds a latency limit whether or not transactions overlap.
    */
   async #findFailures(settings: RaceRunSettings): Promise<RaceFailure[] | RunProblem> {
     const overlapping = await this.#run(settings, 'overlapping')

@@ -89,7 +89,7 @@ export class BackendConnection {
     yield* this.#receive(reply)
   }
 
-  /** Lets a backend that has no request handle its signals. It can receive notifications or exit. */
+  /** Lets an idle backend handle its signals. It can receive notifications or exit. */
   handleSignals(): void {
     const reply = this.#cluster.resume(this.processId)
     // An exiting backend can wait for a lock on its temporary tables, and is woken again later.

@@ -27,7 +27,7 @@ export class RelationWorkMeter {
     this.#previous = isIdle ? noCounters : counters
   }
 
-  /** Returns the relations that were accessed since the previous call, in the order of their OIDs. */
+  /** Returns the relations that were accessed since the previous call, ordered by OID. */
   take(): readonly RelationCounters[] {
     if (this.#work.size === 0) return noCounters
     const work = [...this.#work.values()].filter(({ accesses }) => accesses > 0)

@@ -1,4 +1,4 @@
-/** Collects the warnings about a database's statements, and about those that are stuck at the end. */
+/** Collects the warnings about a database's statements, including those stuck at the end. */
 
 import type { RunWarning } from '../../../model/protocol/run-types.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'

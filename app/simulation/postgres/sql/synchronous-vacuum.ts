@@ -1,7 +1,7 @@
 /** Makes VACUUM behave as it does on a server that commits synchronously. */
 
 /**
- * The embedded database runs with `synchronous_commit = off`. VACUUM does not mark a page as all-visible
+ * The database has `synchronous_commit = off`. VACUUM does not mark a page as all-visible
  * until the commit records of its rows are flushed, so index-only scans would never become
  * possible. This statement flushes the write-ahead log by committing one record synchronously.
  */
