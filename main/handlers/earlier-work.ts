@@ -32,7 +32,7 @@ export function createEarlierWorkHandlers(
   async function findOutdated({ lab, workspace: id }: ApiParams<'reviewStartingCode'>) {
     const parent = await workspaces.open(lab)
     const workspace = await workspaces.openSource(parent, id)
-    // The lab's own workspace stands in for an unknown exercise.
+    // If the exercise is unknown, use the lab's workspace.
     const isUnknown = workspace === parent && !id.startsWith('variant:')
     const edits = isUnknown ? {} : await workspace.readEdits()
     return { parent, workspace, outdated: listOutdatedFiles(files, workspace, edits) }

@@ -106,7 +106,11 @@ export function createServerSessions(
             const { command, rowCount, rows } = [results].flat().at(-1)!
             return formatResult(command, rowCount, rows)
           },
-          ({ code }) => code,
+          async ({ code }) => {
+            // The server reports an error before it releases the locks of the transaction.
+            await client.query('').catch(() => {})
+            return code
+          },
         )
         if (hasTimeout) return result
         pending = result

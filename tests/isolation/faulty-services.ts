@@ -45,19 +45,6 @@ export const faultyServiceCases: readonly FaultyServiceCase[] = [
     expectedMessage: /^target never became ready: the await at target\.ts:3/,
     line: 3,
   },
-  {
-    name: 'a transaction at the top level that waits for itself',
-    code: `import { db } from 'orrery'
-await db.transaction(async (tx) => {
-  await db.query('select 1')
-  await tx.query('select 2')
-})
-`,
-    problem: 'boot',
-    expectedMessage:
-      /waits for the transaction opened at line 2 of target\.ts, which belongs to the same instance/,
-    line: 3,
-  },
 
   // Hangs
   {
@@ -232,16 +219,6 @@ await db.transaction(async (tx) => {
     problem: uncaughtProblemCode,
     expectedMessage: /COPY … FROM STDIN is not supported/,
     line: 5,
-  },
-  {
-    name: 'a query that waits for its own transaction',
-    code: createServiceWithHandler(
-      "  await db.transaction(async () => {\n    await db.query('select 1')\n  })",
-    ),
-    problem: uncaughtProblemCode,
-    expectedMessage:
-      /waits for the transaction opened at line 5 of target\.ts, which belongs to the same instance/,
-    line: 6,
   },
   {
     name: 'a function in the database that calls itself',

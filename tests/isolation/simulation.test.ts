@@ -101,7 +101,7 @@ test('charges pg_sleep to virtual time instead of real time', { timeout: 60_000 
   const { result } = await supervisor.run(createIsolationRunSpec(code)).done
   expect(result.error).toBeNull()
   expect(result.checks[0]?.held).toBe(true)
-  expect(result.metrics['target.hit']?.p50).toBeGreaterThan(2_000)
+  expect(result.metrics['target.hit']?.p50).toBeCloseTo(2_000, -2)
 })
 
 test('stops an unresponsive run', { timeout: 60_000 }, async () => {

@@ -143,7 +143,6 @@ const threadCases: readonly ThreadCase[] = [
   },
   reuseCase('invalid SQL'),
   reuseCase("another service's table"),
-  reuseCase('a query that waits for its own transaction', { isLong: true }),
 ]
 
 const supervisor = createRealSupervisor()

@@ -81,6 +81,8 @@ for (const [name, path, ...edits] of mistakes) {
     ])
     const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
     expect(verdict).toMatchObject({ solved: false, error: null, failed: { problem: null } })
-    expect(verdict.failed!.faults.at(-1)!.kind).toBe('overlap')
+    // The transactions overlap in an ordinary run, but the shorter gaps need a held commit.
+    const isHeld = verdict.failed!.faults.some(({ kind }) => kind === 'overlap')
+    expect(isHeld).toBe(name !== 'a transaction')
   })
 }

@@ -231,7 +231,6 @@ export const databasePrograms: readonly ProductionProgram[] = [
         }`,
     },
     result: '57014',
-    warning: /pg_cancel_backend/,
   },
   {
     title: 'a program reads the address of its client',

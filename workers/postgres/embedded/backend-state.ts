@@ -51,7 +51,7 @@ function readTableStatus(memory: TrackedMemory, table: number): RelationCounters
     changed += memory.readInt64(at + 8) + memory.readInt64(at + 16)
   }
   addWrites(table + status.tuples_inserted)
-  // The open transaction and each of its savepoints have counts of their own.
+  // PostgreSQL counts separately for the open transaction and each savepoint.
   let at = memory.readInt32(table + status.trans)
   for (; at !== 0; at = memory.readInt32(at + level.upper)) addWrites(at + level.tuples_inserted)
   return {

@@ -119,7 +119,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
     })
   }
 
-  /** Ends all backends at once. Every job that has begun fails with the error. */
+  /** Terminates every backend, and fails each started job with the error. */
   crash(error: DatabaseErrorFields): void {
     const connections = [...this.connections]
     const running = connections.filter(

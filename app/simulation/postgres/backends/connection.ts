@@ -50,7 +50,7 @@ const administratorShutdownError: DatabaseErrorFields = {
   message: 'terminating connection due to administrator command',
 }
 
-/** A connection with a backend of its own. {@link response} holds the latest response. */
+/** A connection and its dedicated backend. {@link response} holds the latest response. */
 export class BackendConnection {
   readonly response: PgResponseParser
   /** It is 0 until the connection has logged in. */

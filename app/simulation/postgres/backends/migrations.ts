@@ -60,7 +60,7 @@ export function migrateDatabase(
   return { applied, tables, tableDefinitions, catalogue }
 }
 
-/** Each migration has a connection of its own, so it cannot have to wait for a lock. */
+/** Each migration runs alone on a new connection, so it never waits for a lock. */
 function applyMigration(
   cluster: PostgresCluster,
   { service, sql }: ServiceMigration,

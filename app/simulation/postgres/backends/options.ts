@@ -6,7 +6,7 @@ import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 
 export interface DatabaseActorOptions {
   readonly costs: DatabaseCostsUs
-  /** Chooses which backend continues first if several are woken at once. */
+  /** Orders backends that become ready simultaneously. */
   readonly seed: number
   /** Whether triggers report changed rows. */
   readonly history: boolean

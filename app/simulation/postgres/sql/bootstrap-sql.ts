@@ -25,7 +25,7 @@ const buildNoticeLoop = (code: string, rows: string) => `
 
 /**
  * Reports each row in its unambiguous text form, which the output functions of its column types
- * produce. It has no privileges of its own, because a service can define a cast to text.
+ * produce. It is unprivileged, because a service can define a cast to text.
  */
 const recordSql = `
 create schema ${internalSchemaName};

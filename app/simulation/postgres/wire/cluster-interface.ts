@@ -4,7 +4,7 @@
  */
 import type { PostgresTransport } from './transport-interface.ts'
 
-/** The number of connections that a database can have at once. */
+/** The maximum number of concurrent connections to a database. */
 export const maxBackends = 250
 
 /** Settings that a session requests at login. They become its defaults. */
