@@ -62,7 +62,7 @@ function toPath(place: BoardPlace): string {
 
 test.each([
   ['bank', 'locks-without-transaction', 'readsEarly'],
-  ['bank', 'no-unique-key', 'secondRow'],
+  ['bank', 'no-unique-key', 'sameRow'],
   ['bank', 'one-entry-per-key', 'insertsNothing'],
   ['news-feed', 'offset', ''],
   ['news-feed', 'long-ttl', 'fills cachedFor'],

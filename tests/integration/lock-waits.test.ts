@@ -3,6 +3,7 @@ import { afterAll, expect, test } from 'vitest'
 import { writeOtlpTrace } from '../../app/analysis/formats/otlp-trace.ts'
 import { formatStory } from '../../app/analysis/story/format-story.ts'
 import { tellStory } from '../../app/analysis/story/tell-story.ts'
+import { fixedEpochMs } from '../../app/model/protocol/run-epoch.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { findLongestBlock, listBlockRows } from '../../app/model/trace/lock-waits.ts'
@@ -118,4 +119,18 @@ test('a history says for how long a fault delays a commit', async () => {
   expect(tell(listRows(trace, EventKind.delay)[0]!)).toContain(
     'A fault delays the commit by 40 ms, so the transaction stays open.',
   )
+})
+
+test('a response follows from its own statement if several end while the database is busy', async () => {
+  const nap = (id: number) =>
+    `await tx.query("select ${id}, pg_sleep_until('${new Date(fixedEpochMs + 500).toISOString()}')")`
+  const { trace } = await run([nap(1), nap(2), nap(3)])
+  const responses = listRows(trace, EventKind.rows).filter((row) =>
+    /pg_sleep/.test(trace.name(row)),
+  )
+  expect(responses).toHaveLength(3)
+  for (const row of responses) {
+    expect(trace.kind(trace.parent(row))).toBe(EventKind.execute)
+    expect(trace.name(trace.parent(row))).toBe(trace.name(row))
+  }
 })

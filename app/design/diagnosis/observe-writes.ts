@@ -170,10 +170,17 @@ export const observeRepetition: Rule = (evidence) => {
     seen.set(key, first)
     if (first[0] === attempt[0]) continue
     const position = isInsert ? undefined : locate(delivery!.event)
+    // A unique key on the first repeated row of a transaction would have stopped all the others.
+    const repeated = step.commits.filter((row) => row[0] === '+' && first[1]!.commits.includes(row))
+    const names = isInsert ? [...new Set(repeated.map(getCommitTable))] : [table]
     return {
       steps: [...first, ...attempt],
-      findings: [{ kind: isInsert ? 'sameRow' : 'sameMessage', event: step.event, name: table }],
-      places: [position ? toPlace(position) : { type: 'table', table }],
+      findings: [
+        { kind: isInsert ? 'sameRow' : 'sameMessage', event: step.event, name: names[0]! },
+      ],
+      places: position
+        ? [toPlace(position)]
+        : names.map((name) => ({ type: 'table', table: name })),
       isConclusive: position !== undefined,
     }
   }

@@ -18,6 +18,8 @@ export interface PendingStatement extends DatabaseJob {
   readonly nameId: number
   /** The trace row of the query event. */
   readonly row: number
+  /** The trace row of the execute event, once the database has executed the statement. */
+  executeRow?: number
   readonly request: number
   /** Whether the database has received the statement. */
   hasArrived: boolean

@@ -708,8 +708,8 @@ export class SimulatedDatabases
     this.#replicaSets.get(databaseName)?.recordJob(job, sim.now)
     const storage = this.#storage.get(databaseName)
     if (storage) sim.metrics.gauge(`database/${databaseName}.storageKb`, storage.usedKb)
-    const target = getTargetLane(job)
-    sim.record(EventKind.execute, job.instance.lane, target, nameId, 0, row, request, rows)
+    const [lane, target] = [job.instance.lane, getTargetLane(job)]
+    job.executeRow = sim.record(EventKind.execute, lane, target, nameId, 0, row, request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
     if (job.instance.meter !== null && job.largestRead && job.control !== 'gone') {
@@ -778,7 +778,7 @@ export class SimulatedDatabases
       null,
       job,
       null,
-      sim.recorder.count,
+      job.executeRow!,
       job.request,
     )
   }
