@@ -76,7 +76,8 @@ export class JobExecutor {
       yield* this.#logIn(job)
       if (control === 'connect' || job.error !== null) return []
     }
-    if (context.pageCosts !== null) yield* context.pageCosts.prepare(job, connection)
+    if (context.pageCosts !== null && !this.#isAppliedMigration(job))
+      yield* context.pageCosts.prepare(job, connection)
     const isLimited = control === 'none' || control === 'migrate'
     this.#deadline = isLimited ? connection.timeouts.forStatement(startedUs) : null
     const changes = yield* driverOptions
@@ -98,6 +99,10 @@ export class JobExecutor {
     if (job.control === 'begin') job.transaction!.state = 'over'
     fail(job, error)
     return []
+  }
+
+  #isAppliedMigration({ control, session, sql }: DatabaseJob): boolean {
+    return control === 'migrate' && this.#context.applied.has(getMigrationKey(session.service, sql))
   }
 
   *#logIn(job: DatabaseJob): PausableWork<void> {
@@ -316,7 +321,7 @@ export class JobExecutor {
     const { applied } = this.#context
     const key = getMigrationKey(job.session.service, job.sql)
     job.result = { rows: [], rowCount: 0 }
-    if (applied.has(key)) return []
+    if (this.#isAppliedMigration(job)) return []
     // Another connection can have begun the same migration and be waiting for a lock.
     yield* connection.control(`select pg_advisory_lock(${migrationLockKey})`)
     if (connection.response.error !== null) {

@@ -119,7 +119,8 @@ export class PageCosts {
     const { service } = job.session
     const work = connection.relationWork.take()
     job.pages ??= 0
-    if (isSchemaChange) this.#versions.delete(service)
+    // The version of the catalog does not change until the commit.
+    if (isSchemaChange && !connection.isIdle) this.#versions.delete(service)
     if (work.length === 0) return
     let relations = this.#lists.get(service)
     const isKnown = this.#isCurrent(service) && work.every(({ id }) => relations?.has(id))
