@@ -163,7 +163,7 @@ describe('query isolation', () => {
     ['copy orders from stdin', /^Queries are read-only/],
     ["copy orders to '/tmp/x'", /permission denied/],
     ['', /^There is no query to run/],
-    ['select pg_terminate_backend(pg_backend_pid())', /permission denied to terminate/],
+    ['select pg_terminate_backend(pg_backend_pid())', /terminating connection/],
     [
       'with recursive t(n) as (select 1 union all select n + 1 from t) select count(*) from t',
       /^The query was stopped/,

@@ -132,15 +132,15 @@ describe('SQL privileges', () => {
     expect(logged).toEqual(['[{"name":"shop_role"}]', denied, denied, denied, denied])
   })
 
-  test('the SQL pane uses the role of the service, and starts no program', async () => {
+  test('the SQL pane uses the login of the service', async () => {
     const spec = createSpec({ migrations: ['create table items (id int)'] })
     const { done } = await runWithLog(supervisor, spec)
     const query = (sql: string) =>
       supervisor.query(done.run, spec, { service: 'shop', sql, rows: 10, at: null })
-    expect((await query('select current_user::text')).rows).toEqual([['shop_role']])
-    expect((await query(programSql())).problem?.code).toBe(denied)
+    expect((await query('select session_user::text')).rows).toEqual([['shop_role']])
+    expect((await query('select 1 from pg_sleep(2)')).rows).toEqual([['1']])
     const { problem } = await query(`do $$ begin reset role; ${programSql()}; end $$`)
-    expect(problem).not.toBeNull()
+    expect(problem?.code).toBe(denied)
     expect(marker.added()).toEqual([])
   })
 

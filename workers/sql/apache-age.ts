@@ -13,5 +13,5 @@ export function addAgeIfNeeded(database: EmbeddedDatabase, scripts: readonly str
   // The path is relative to the thread's bundle. The build copies the archive there.
   database.addExtension(fileURLToPath(new URL('../libraries/age', import.meta.url)))
   // Only a superuser may load it, and the role of the scripts is not one.
-  executeInternalSql(database.port, "load 'age'")
+  executeInternalSql(database.port, 'alter database postgres set session_preload_libraries = age')
 }

@@ -2,7 +2,7 @@
  * Reproduces an embedded database at any event of a run by replaying the run's requests on a
  * separate instance. The run's own database is never queried, because even a SELECT can change it.
  */
-import { buildSetRoleSql } from '../../app/simulation/postgres/sql/roles.ts'
+import { getServiceLogin } from '../../app/simulation/postgres/sql/roles.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../postgres/embedded/database.ts'
 import type { DatabaseOperation } from '../postgres/embedded/operation-runner.ts'
 import type { PostgresSnapshot } from '../postgres/embedded/snapshots.ts'
@@ -80,13 +80,13 @@ export class ReplayDatabase {
 
   /** Runs a query as a service, in a new session, and then restores the state. */
   asService<T>(service: string, timeUs: number, runQuery: () => T, canWrite = false): T {
-    const { isShared } = this.#archived!
-    return this.asOwner(timeUs, () => {
-      const { port } = this.#database
-      executeInternalSql(port, buildSetRoleSql(service, isShared))
-      if (!canWrite) executeInternalSql(port, 'begin transaction read only')
-      return runQuery()
-    })
+    const { port } = this.#database
+    return this.asOwner(timeUs, () =>
+      port.withLogin(getServiceLogin(service), () => {
+        if (!canWrite) executeInternalSql(port, 'begin transaction read only')
+        return runQuery()
+      }),
+    )
   }
 
   /**

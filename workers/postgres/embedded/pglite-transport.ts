@@ -27,6 +27,8 @@ export class PgliteTransport extends PgWireBuffers implements PostgresCluster {
   #attached: { readonly instance: PgliteInstance; readonly runner: OperationRunner } | null = null
   /** The time that the next operation sets. */
   #timeUs: number | null = null
+  /** The backend that {@link exec} uses. */
+  #sessionId = firstProcessId
 
   constructor() {
     super(initialBufferBytes, initialBufferBytes)
@@ -72,21 +74,43 @@ export class PgliteTransport extends PgWireBuffers implements PostgresCluster {
   }
 
   exec(length: number): number {
-    let reply = this.send(firstProcessId, length)
-    while (reply.state === 'waiting') {
-      this.#endBlockers()
-      reply = this.resume(firstProcessId)
+    return this.#finish(this.send(this.#sessionId, length)).length
+  }
+
+  /**
+   * Runs an operation in which {@link exec} uses a new session with the privileges of a role. The
+   * session stays open, so the caller must restore the database afterward.
+   */
+  withLogin<T>(user: string, operation: () => T): T {
+    const reply = this.#finish(this.connect(user, []))
+    if (reply.state === 'ended') throw new Error(`PostgreSQL refused the login of ${user}.`)
+    this.#sessionId = reply.processId
+    try {
+      return operation()
+    } finally {
+      this.#sessionId = firstProcessId
     }
-    return reply.length
+  }
+
+  /** Skips the sleeps of a request, and ends the backends for which it waits. */
+  #finish(first: BackendReply): BackendReply {
+    let reply = first
+    while (reply.state === 'waiting') {
+      if (reply.cause === 'sleep') this.clock(reply.wakeUs)
+      else this.#endBlockers(reply.processId)
+      reply = this.resume(reply.processId)
+    }
+    return reply
   }
 
   /** An idle session can hold only an advisory lock, so idle sessions are ended last. */
-  #endBlockers(): void {
+  #endBlockers(waitingId: number): void {
     const { runner, instance } = this.#attached!
-    const busy = runner.backends.listBusy()
-    const others = instance.system.processes.listIds().filter((id) => id !== firstProcessId)
+    const isOther = (id: number): boolean => id !== firstProcessId && id !== waitingId
+    const busy = runner.backends.listBusy().filter(isOther)
+    const others = instance.system.processes.listIds().filter(isOther)
     const ids = busy.length > 0 ? busy : others
-    if (ids.length === 0) throw new Error("The owner's backend waits although it is alone.")
+    if (ids.length === 0) throw new Error('A backend waits although it is alone.')
     // All are signaled first, so that none continues when another releases its locks.
     for (const id of ids) this.signal(id, 'terminate')
     for (const id of ids) this.resume(id)
