@@ -59,7 +59,7 @@ browserTest(
       await typeAtTop(second, '// BBB')
       await expect(first.lines).toContainText('BBB')
       expect(code()).toMatch(/^\/\/ BBB\n\/\/ AAA\n/)
-      expect(readdirSync(workspace)).toEqual(['shop.ts', 'variant.txt'])
+      expect(readdirSync(workspace)).toEqual(['shop.ts', 'shop.ts.start', 'variant.txt'])
     })
 
     await test.step('an external edit appears on focus, and the file is not rewritten', async () => {
@@ -184,18 +184,15 @@ test('conflicts: two workspaces of release 0.6.0 that claim one variant both ope
     mkdirSync(path.join(orrery.dataFolder, path.dirname(name)), { recursive: true })
     writeFileSync(path.join(orrery.dataFolder, name), text)
   }
-  const panes = new AppPageObject(
-    await orrery.open('#retry?layout=explore&revision=2&variant=mine'),
-  )
-  await panes.waitForLab()
-  for (const [origin, code] of Object.entries({
-    'Immediate (2)': 'My edit of Immediate',
-    'No retries': 'Second edit of No retries',
-    Immediate: 'My own retry loop',
+  const page = await orrery.open('#retry?layout=explore')
+  await page.getByRole('button', { name: 'Earlier work' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Earlier work' })
+  for (const [workspace, code] of Object.entries({
+    'answers/retry@2/variant--naive': 'My edit of Immediate',
+    'answers/retry@2/variant--once': 'Second edit of No retries',
+    'workspace/retry@2': 'My own retry loop',
   })) {
-    await panes.bar.getByRole('button', { name: /^Variant to run/ }).click()
-    const name = `Your code, from ${origin}`
-    await panes.page.getByRole('menuitemradio', { name, exact: true }).click()
-    await panes.expectCode(code)
+    await dialog.getByTitle(workspace, { exact: true }).click()
+    await expect(dialog).toContainText(code)
   }
 })

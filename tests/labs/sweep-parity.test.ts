@@ -87,6 +87,8 @@ test('the comparison fails if a sweep does not restore its databases', { timeout
   // The outbox numbers its rows, so leftover state changes the published messages.
   const base = { ...scenario!, variant: 'pattern' }
   const single = await observeRun(runHost, { ...base, seed: 2 })
+  // The sweep prepares its databases first, which also restores them.
+  await observeSweep(sweepHost, base, 1)
   const restore = vi.spyOn(EmbeddedDatabase.prototype, 'restore').mockReturnValue(true)
   const { runs } = await observeSweep(sweepHost, base, 2).finally(() => restore.mockRestore())
   expect(runs).toHaveLength(2)
