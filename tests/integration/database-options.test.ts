@@ -189,9 +189,10 @@ describe('read replicas', () => {
     expect(await measureLag(4)).toBeGreaterThan(200)
   })
 
-  test('an exception handler is refused, because its rollback could not be replicated', async () => {
+  test('a replica does not receive what an exception handler has rolled back', async () => {
     const sql = 'do $$ begin delete from t; perform 1/0; exception when others then null; end $$'
-    expect((await run(one, `log(await outcome(db.query('${sql}')))`)).texts).toEqual(['0A000'])
+    const code = `${read} await write(2); await db.query('${sql}'); await until(300); await read()`
+    expect((await run(one, code)).texts).toEqual(['2 1 0'])
   })
 
   test('a row that a replica cannot apply ends the run with an explanation', async () => {

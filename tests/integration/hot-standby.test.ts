@@ -155,7 +155,6 @@ test.each([
   ["await db.query('table pg_stat_replication')", 'pg_stat_replication'],
   ["await db.query('set synchronous_commit = remote_apply')", 'asynchronous'],
   ["await db.query('do $$ begin refresh materialized view totals; end $$')", 'DO block'],
-  ["await outcome(db.query('do $$ begin exception when others then null; end $$'))", 'EXCEPTION'],
   [
     `await db.transaction(async (tx) => { await write(tx); ${refresh}; await write(tx) })`,
     'Refresh the view last',

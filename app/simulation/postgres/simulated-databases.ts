@@ -318,12 +318,7 @@ export class SimulatedDatabases
       return false
     }
     const replicaSet = this.#replicaSets.get(getInstanceDatabaseName(job.instance)!)
-    const refusal = replicaSet?.admit(job, job.database instanceof ReadReplica)
-    if (refusal) {
-      job.error = refusal
-      this.respond(job)
-      return false
-    }
+    replicaSet?.admit(job, job.database instanceof ReadReplica)
     if (this.#holdsOnlyResponses || !this.#tryDelayCommit(job)) job.database.arrive(job)
     return false
   }

@@ -15,6 +15,7 @@ import {
 } from './pglite-internals.ts'
 import type { PgliteInstance } from './pglite-module.ts'
 import type { PostgresModule } from './pglite-types.ts'
+import { UndoneChanges } from './undone-changes.ts'
 import type { PgWireBuffers } from './wire-buffers.ts'
 
 interface BackendRequest {
@@ -22,6 +23,8 @@ interface BackendRequest {
   readonly input: Uint8Array
   readonly isLogin: boolean
 }
+
+type Callback = 'read' | 'write' | 'count' | 'transaction' | 'subtransaction'
 
 export interface BackendsState {
   readonly waiting: ReadonlyMap<number, BackendRequest & { readonly suspension: Suspension }>
@@ -48,13 +51,14 @@ export class Backends {
   /** Every request starts with an empty stack. */
   readonly #stack: number
   /** Pointers to the functions through which PostgreSQL calls back. */
-  readonly #pointers: { readonly read: number; readonly write: number; readonly count: number }
+  readonly #pointers: Readonly<Record<Callback, number>>
   #waiting = new Map<number, BackendRequest & { readonly suspension: Suspension }>()
   #inTransaction = new Set<number>()
   #input: Uint8Array = noBytes
   #readBytes = 0
   #writtenBytes = 0
   #tableStatements = 0
+  #undone = new UndoneChanges()
 
   /** Responses are written to `buffers`. */
   constructor({ module, system }: PgliteInstance, buffers: PgWireBuffers) {
@@ -67,10 +71,16 @@ export class Backends {
       if (tablePermissions !== 0) this.#tableStatements++
       return 1
     }
+    const onTransaction = (event: number): void =>
+      this.#undone.recordTransaction(event, this.#writtenBytes)
+    const onSubtransaction = (event: number): void =>
+      this.#undone.recordSubtransaction(event, this.#writtenBytes)
     this.#pointers = {
       read: module.addFunction((at, capacity) => this.#readInput(at, capacity), 'ipi'),
       write: module.addFunction((at, length) => this.#writeOutput(at, length), 'ipi'),
       count: module.addFunction(countStatement, 'ippi'),
+      transaction: module.addFunction(onTransaction, 'vip'),
+      subtransaction: module.addFunction(onSubtransaction, 'viiip'),
     }
   }
 
@@ -161,6 +171,7 @@ export class Backends {
     const processId = processes.currentId
     this.#writtenBytes = 0
     this.#tableStatements = 0
+    this.#undone = new UndoneChanges()
     exports.pgl_set_rw_cbs(this.#pointers.read, this.#pointers.write)
     memory.writeInt32(addresses.ExecutorCheckPerms_hook, this.#pointers.count)
     // Timers are not delivered here. The simulation times a session that does not wait.
@@ -173,6 +184,7 @@ export class Backends {
     memory.bytes[addresses.pgStatForceNextFlush] = 1
     this.#processMessages(flushMessage)
     waits.assertAllRepeated()
+    this.#undone.mark(this.#buffers.responseBuffer)
     this.#recordTransactionStatus(processId)
     return {
       state: 'ready',
@@ -216,6 +228,8 @@ export class Backends {
     this.#module.stackRestore(this.#stack)
     memory.writeInt32(addresses.whereToSendOutput, remoteDestination)
     memory.bytes[addresses.send_ready_for_query] = 1
+    exports.RegisterXactCallback(this.#pointers.transaction, 0)
+    exports.RegisterSubXactCallback(this.#pointers.subtransaction, 0)
   }
 
   /** The main loop returns after each message. An error leaves it as an exception. */

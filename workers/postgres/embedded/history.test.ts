@@ -126,6 +126,30 @@ test('records only committed changes', () => {
   ])
 })
 
+test.each([
+  ['begin ADD(10); begin ADD(11); FAIL; exception when others then ADD(12); end; end', [10, 12]],
+  ['begin begin ADD(10); exception when others then null; end; end', [10]],
+  [
+    `begin begin ADD(10); begin ADD(11); exception when others then null; end; FAIL;
+     exception when others then null; end; ADD(12); end`,
+    [12],
+  ],
+  ['begin ADD(10); rollback; ADD(11); end', [11]],
+  ['begin ADD(10); commit; ADD(11); FAIL; end', [10]],
+  [
+    'begin ADD(10); begin ADD(11); perform pg_sleep(1); FAIL; exception when others then end; end',
+    [10],
+  ],
+  ['begin ADD(10); perform pg_terminate_backend(pg_backend_pid()); perform pg_sleep(1); end', []],
+])('records only the rows that remain after %s', (body, ids) => {
+  const code = body.replace(/ADD/g, 'insert into items (id) values ').replace('FAIL', 'perform 1/0')
+  withHistory.query(orderSession, `do $$ ${code} $$`)
+  expect(takeChanges().map((line) => Number(/\d+/.exec(line)))).toEqual(ids)
+  expect(
+    withHistory.query(orderSession, 'select id from items where id >= 10 order by id'),
+  ).toEqual(ids.map((id) => ({ id })))
+})
+
 test('records overlapping transactions in the order of their commits', () => {
   const update = (id: number, name: string) => `update parts set j = '"${name}"' where id = ${id}`
   withHistory.transaction(orderSession, 12, [

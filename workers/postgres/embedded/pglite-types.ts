@@ -85,7 +85,7 @@ export interface PostgresModule {
   readonly MEMFS: EmscriptenMemoryFs
   /** Called for each of PostgreSQL's installation files. */
   FS_createDataFile: (path: string, name: null, bytes: Uint8Array) => void
-  addFunction(callback: (pointer: number, length: number) => number, signature: string): number
+  addFunction(callback: (first: number, second: number) => unknown, signature: string): number
   stackSave(): number
   stackRestore(pointer: number): void
 }
@@ -99,6 +99,8 @@ export interface PostgresExports {
   pgl_startPGlite(): void
   pgl_pq_flush(): void
   pq_buffer_remaining_data(): number
+  RegisterXactCallback(callback: number, argument: number): void
+  RegisterSubXactCallback(callback: number, argument: number): void
   InitProcess(): void
   ProcessStartupPacket(port: number, isSslDone: number, isGssDone: number): number
   PostgresMain(databaseAt: number, userAt: number): void

@@ -284,13 +284,26 @@ export class JobExecutor {
       if (changes !== null) return changes
     }
     yield* this.#executeStatement(job)
-    this.#history?.add(this.#connection.response.rowChanges)
-    if (!this.#connection.isIdle) {
-      yield* this.#connection.control('rollback')
-      fail(job, transactionMisuseErrors.begunAlone)
-    }
+    const changes = yield* this.#endAutocommit(job, transactionMisuseErrors.begunAlone)
     if (job.error === null && this.#hasWritten) chargeCommit(job, this.#context.costs)
-    return this.#history?.end(job.error === null) ?? []
+    return changes
+  }
+
+  /**
+   * Returns the changes of a request outside a transaction block. A procedure or a script can
+   * commit some before it fails. If it has left a transaction open, the job fails with `error`.
+   */
+  *#endAutocommit(
+    job: DatabaseJob,
+    error: DatabaseErrorFields,
+  ): PausableWork<readonly CommittedRowChange[]> {
+    const { isIdle, response } = this.#connection
+    this.#history?.add(response.rowChanges)
+    if (!isIdle) {
+      yield* this.#connection.control('rollback')
+      fail(job, error)
+    }
+    return this.#history?.end(isIdle) ?? []
   }
 
   /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
@@ -338,14 +351,10 @@ export class JobExecutor {
     yield* this.#connection.script(job.sql)
     if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
     this.#copyResponse(job)
-    this.#history?.add(this.#connection.response.rowChanges)
-    if (!this.#connection.isIdle) {
-      yield* this.#connection.control('rollback')
-      fail(job, transactionMisuseErrors.leftOpen)
-    }
+    const changes = yield* this.#endAutocommit(job, transactionMisuseErrors.leftOpen)
     if (job.error === null) applied.add(key)
     chargeCommit(job, costs)
-    return this.#history?.end(job.error === null) ?? []
+    return changes
   }
 
   *#executeStatement(job: DatabaseJob): PausableWork<SqlStatementInfo | null> {

@@ -1,5 +1,4 @@
 import type { DatabaseJob } from '../session-types.ts'
-import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { ReadReplica } from './read-replica.ts'
 import { ReplicationLog } from './replication-log.ts'
 import { findReplicationWarnings, replicationWarnings } from './replication-warnings.ts'
@@ -7,14 +6,6 @@ import { getPrimaryValues, substituteFunctions } from './standby-sql.ts'
 
 /** The statement of `db.currentPosition`. Its result is replaced with the end of the log. */
 export const currentPositionSql = 'select pg_current_wal_lsn() as position'
-
-/** Triggers cannot report that a handler has undone the changes of its block. */
-const exceptionHandlerPattern = /\bexception(?:\s|--.*|\/\*[\s\S]*?\*\/)+when\b/i
-
-const exceptionHandlerError = createPgError(
-  '0A000',
-  'a database with read replicas does not support EXCEPTION clauses in the simulation: use ON CONFLICT or a condition instead, or handle the error in the service',
-)
 
 /** The read replicas of one primary, and the log that they apply. */
 export class ReplicaSet<J extends DatabaseJob> {
@@ -36,24 +27,16 @@ export class ReplicaSet<J extends DatabaseJob> {
     return running.length === 0 ? this.replicas[0]! : running[this.#turn++ % running.length]!
   }
 
-  /** Prepares a job that has arrived. Returns an error if its changes could not be replicated. */
-  admit(job: J, isReplica: boolean): DatabaseErrorFields | null {
+  /** Prepares a job that has arrived. */
+  admit(job: J, isReplica: boolean): void {
     const inspected = this.#inspected[isReplica ? 'replica' : 'primary']
     if (!inspected.has(job.sql))
       for (const message of findReplicationWarnings(job, isReplica)) this.#warn(job, message)
     inspected.add(job.sql)
     if (isReplica) {
       if (this.log.startPosition > 0) this.#warn(job, replicationWarnings.diskLoss)
-      return null
-    }
-    if (exceptionHandlerPattern.test(job.sql)) {
-      // The SDK warns about a refused statement in the same words, so the run shows one warning.
-      this.#warn(job, `The database refused a statement: ${exceptionHandlerError.message}.`)
-      return exceptionHandlerError
-    }
-    if (!job.readsPosition)
+    } else if (!job.readsPosition)
       substituteFunctions(job, () => getPrimaryValues(this.log.getOffset(this.log.endPosition)))
-    return null
   }
 
   /** Records a job that the primary has just executed. */

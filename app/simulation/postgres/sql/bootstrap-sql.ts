@@ -11,6 +11,8 @@ export const internalPgNoticeCodes = {
   before: 'HISTB',
   after: 'HISTA',
   truncated: 'HISTT',
+  /** The embedded database gives this code to a change that its own request has rolled back. */
+  undone: 'HISTU',
 } as const
 
 /** The schema that holds Orrery's own objects in a lab's database. */

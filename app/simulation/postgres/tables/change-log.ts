@@ -1,9 +1,6 @@
 /**
  * Builds committed row changes from trigger notices. Changes are buffered until their transaction
  * commits, and are discarded by a rollback or a rollback to a savepoint.
- *
- * Known limitation: a PL/pgSQL block that catches an exception undoes its changes without a notice,
- * so those changes are still reported.
  */
 
 import type { CommittedRowChange } from '../session-types.ts'

@@ -1,5 +1,6 @@
 /** Parses PostgreSQL responses into rows, counts, errors, and Orrery's own notices. */
 
+import { internalPgNoticeCodes } from '../sql/bootstrap-sql.ts'
 import { decodeBinaryValue } from './binary-values.ts'
 import {
   decodePgCell,
@@ -298,6 +299,7 @@ export class PgResponseParser {
   #handleNotice(fields: Map<string, string>): void {
     const code = fields.get('C') ?? ''
     const text = fields.get('M') ?? ''
+    if (code === internalPgNoticeCodes.undone) return
     if (code.startsWith('HIST')) {
       const schema = fields.get('s') ?? ''
       this.rowChanges.push({ code, schema, table: fields.get('t') ?? '', row: text })
