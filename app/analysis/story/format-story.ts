@@ -10,7 +10,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   partition: 'The link {value} is cut.',
   skew: 'The clock of {value} changes.',
   drop: 'The message {value} is lost.',
-  delay: 'The message {value} is delayed.',
+  delay: 'A fault delays it ({value}).',
   hold: 'A fault delays the commit by {value}, so the transaction stays open.',
   duplicate: 'The message {value} is duplicated.',
   back: 'It recovers at {value}.',
