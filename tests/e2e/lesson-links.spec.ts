@@ -22,7 +22,7 @@ test('follows lesson links and answers a question by mouse', async ({ orrery }) 
     await moment('three timeouts').click()
     await expect(moment('three timeouts')).toHaveAttribute('aria-current', 'location')
     await panes.showSequence()
-    await expect(selected).toContainText('charge')
+    await expect(selected).toContainText('502')
   })
 
   await test.step('a question hides its answer and then reveals it', async () => {

@@ -47,9 +47,16 @@ export function DatabaseTablePreviews(props: {
   const readable = shapes.filter(
     (shape) => owners.has(shape.service) && hasReadableKeys(shape, changes),
   )
-  // The name and the rows each get a line, or share one if space is limited.
-  const spareRows = rows - ownedTables.length - readable.length
-  const wantedLines = countExtraTablePreviewLines({ shapes: readable, changes })
+  const incomplete = shapes.filter(
+    ({ service, table }) =>
+      owners.has(service) && missing.some((it) => it.service === service && it.table === table),
+  )
+  // The name and the rows each get a line, or share one if space is limited. Missing rows go first.
+  const wanted = [...new Set([...incomplete, ...readable])]
+  const hasRoom = ownedTables.length + wanted.length <= rows
+  const expanded = hasRoom || incomplete.length === 0 ? wanted : incomplete
+  const spareRows = rows - ownedTables.length - expanded.length
+  const wantedLines = countExtraTablePreviewLines({ shapes: expanded, changes })
   const linesByTable = spareRows < 0 ? [] : distributeTablePreviewLines(wantedLines, spareRows)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
@@ -59,7 +66,7 @@ export function DatabaseTablePreviews(props: {
     const isSame = (candidate: { service: string; table: string }) =>
       candidate.service === service && candidate.table === name
     const context = { row, follows, missing: missing.filter(isSame), isEnd, missingKeys }
-    const lines = linesByTable[readable.findIndex(isSame)] ?? 0
+    const lines = linesByTable[expanded.findIndex(isSame)] ?? 0
     const showsTokens = readable.some(isSame) || context.missing.length > 0
     const availablePx = widthPx - paddingPx - (lines > 0 ? 0 : inlineLabelPx)
     const size = { widthPx: availablePx, lines: Math.max(1, lines) }
