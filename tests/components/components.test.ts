@@ -105,6 +105,15 @@ handle('go', async () => {
     expect(texts).toEqual(['4', 'alive'])
   })
 
+  test('localhost means the only cache, and another port is refused', async () => {
+    const { texts } = await runCache(`await cache.set('a', 'x')
+for (const options of [{}, { url: 'redis://localhost:6379' }, { url: 'redis://cache:6380' }]) {
+  const client = createClient({ ...options, socket: { reconnectStrategy: false } }).on('error', () => {})
+  log(await client.connect().then(() => client.get('a'), (error) => error.code))
+}`)
+    expect(texts).toEqual(['x', 'x', 'ECONNREFUSED'])
+  })
+
   test('explains mistakes', async () => {
     const { texts, error } = await runCache(`await cache.set('a', 'x')
 for (const task of [
@@ -114,7 +123,7 @@ for (const task of [
   () => cache.set('a', { id: 1 }),
   () => cache.set('a', '1', 'EX', 10),
   () => cache.set('a', '1', { ex: 10 }),
-  () => createClient({ url: 'redis://localhost:6379' }),
+  () => createClient({ url: 'redis://sessions:6379' }),
   () => createClient({ url: 'redis://cache' }).get('a'),
   () => createCdnClient('cdn'),
 ]) await attempt(task)`)
@@ -127,7 +136,7 @@ for (const task of [
         "TypeError: "arguments[2]" must be of type "string | Buffer", got object instead.",
         "TypeError: set(): expected at most 3 arguments, but received 4. Pass values in an array, and options in an object.",
         "TypeError: set(): the option 'ex' is not available. Available options: expiration, condition, matchValue, GET, NX, XX, KEEPTTL, EX, PX, EXAT, PXAT.",
-        "TypeError: createClient(): there is no cache named 'localhost'. Use one of these names: cache.",
+        "TypeError: createClient(): there is no cache named 'sessions'. Use one of these names: cache.",
         "ClientClosedError: The client is closed",
         "TypeError: createCdnClient(): there is no cdn named 'cdn'. Declare one in lab.ts with component: { kind: 'cdn' }, or under objectStore in a design's system.ts.",
       ]
@@ -199,6 +208,13 @@ await sleep(1000); await load(url, upload)`)
     expect(texts.slice(0, 3)).toEqual(['200', '110', '200 film'])
     expect(texts.slice(3).map((text) => text.slice(0, 3))).toEqual(['413', ...Array(5).fill('403')])
     expect(texts.at(-1)).toMatch(/expired/)
+  })
+
+  test('keeps a copy for each query string, and purges them all', async () => {
+    const { texts } = await runStorage(`const url = cdn.getUrl('a')
+await objects.put('a', '1'); await load(url + '?v=1'); await objects.put('a', '2')
+await load(url + '?v=2'); await load(url + '?v=1'); await cdn.purge('a'); await load(url + '?v=1')`)
+    expect(texts.map((text) => text.slice(4)).join()).toBe('MISS 1,MISS 2,HIT 1,MISS 2')
   })
 
   test('fetches concurrent misses once, and respects the TTL and cacheControl', async () => {

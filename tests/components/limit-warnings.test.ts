@@ -36,7 +36,6 @@ test.each([
   ["objects.get('a', { range: '0-1' })", /argument 2 is ignored/],
   ["fetch(objects.getSignedUrl('GET', 'a'), { headers: { range: 'bytes=0-1' } })", /header range/],
   ["fetch(objects.getSignedUrl('PUT', 'a') + '&uploads', { method: 'POST' })", /multipart/],
-  ["fetch(cdn.getUrl('a') + '?v=2')", /query string/],
   ["fetch(cdn.getUrl('a'), { method: 'PURGE' })", /refuses PURGE/],
   [
     "objects.put('a', '', { cacheControl: 'stale-if-error=5' }); await fetch(cdn.getUrl('a'))",

@@ -147,7 +147,7 @@ test.each([
 })
 
 test.each([
-  ["await new Pool({ host: 'reader' }).query(count)", 'main-replica-1'],
+  ["await outcome(new Pool({ host: 'reader' }).query(count))", 'main-replica-1'],
   ["await new Pool({ ssl: true, password: 'x' }).query(count)", 'password, ssl'],
   ["await outcome(new Pool({ options: '-B 1' }).query(count))", '-B'],
   ["const a = await pool.connect(); a.once('notice', log)", 'notice'],

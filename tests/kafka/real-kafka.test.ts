@@ -69,15 +69,10 @@ for (const part of observed.match(/.{1,200}/gs)) log(part)`
       getOutcome(admin.createTopics({ topics: [{ topic: 'refused', ...config }] }))
     const outcomes = [
       await getOutcome(client.subscribe()),
-      await create({ replicationFactor: 3 }),
       await create({ configEntries: [{ name: 'unknown', value: '1' }] }),
     ]
     await client.close()
-    expect(outcomes).toEqual([
-      'UNKNOWN_TOPIC_OR_PARTITION',
-      'INVALID_REPLICATION_FACTOR',
-      'INVALID_CONFIG',
-    ])
+    expect(outcomes).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', 'INVALID_CONFIG'])
   })
 
   test('counts the retention period from the timestamp of a record', async () => {

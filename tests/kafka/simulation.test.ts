@@ -229,7 +229,7 @@ test.each([
     /older than the retention period/,
   ],
   ["create({ configEntries: [{ name: 'unknown', value: '1' }] })", /ignores the topic setting/],
-  ['create({ replicationFactor: 3 })', /ignores the replicationFactor/],
+  ['create({ replicationFactor: 3 })', /replicationFactor must be 1/],
   ["new Kafka({ brokers: ['a:1'], sasl: { mechanism: 'plain' } }).admin().connect()", /no SASL/],
   ["(subscribe('orders', () => {}), sleep(10).then(send))", /add it to `topics` in lab.ts/],
 ])('warns at the line of %s', async (call, message) => {

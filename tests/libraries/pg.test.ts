@@ -212,11 +212,24 @@ describe('the engine', () => {
     expect(result.uncaught).toMatchObject([{ message: expect.stringContaining('"nope"') }])
   })
 
+  test('finds no database at a wrong host or port', async () => {
+    const { texts } = await run(
+      `for (const config of [{ host: 'localhost' }, { host: 'ap' }, { connectionString: 'postgres://app:5433' }])
+        log(await new pg.Pool(config).query('select').then(() => 'connected', (error) => error.message))
+      handle('go', () => {})`,
+    )
+    expect(texts).toEqual([
+      'connected',
+      'getaddrinfo ENOTFOUND ap',
+      'connect ECONNREFUSED app:5433',
+    ])
+  })
+
   test('reads settings from the connection string and the environment', async () => {
     const { texts } = await run(
       `import process from 'node:process'
       process.env.PGAPPNAME = 'shop'
-      const client = new pg.Client('postgres://db/app?options=-c%20work_mem%3D5MB&lock_timeout=70')
+      const client = new pg.Client('postgres://app/app?options=-c%20work_mem%3D5MB&lock_timeout=70')
       await client.connect()
       const results = await client.query('show application_name; show work_mem; show lock_timeout')
       log(results.map(({ rows }) => Object.values(rows[0])).join())

@@ -40,7 +40,6 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
     expect(result).toMatchObject({ error: null, uncaught: [] })
     if (host === 'simulation')
       expect(result.remarks.map(({ message }) => message)).toEqual([
-        expect.stringContaining("no database at the host 'ignored'"),
         expect.stringContaining('no effect in the simulation: password'),
       ])
     const results = JSON.parse(texts.join(''))

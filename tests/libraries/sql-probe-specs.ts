@@ -33,7 +33,7 @@ export function createSqlProbeSpec(options?: DatabaseLabOptions, names = sqlProb
     const file = path.join(import.meta.dirname, 'sql-probes', `${name}.ts`)
     files[`lib/${name}.ts`] = readFileSync(file, 'utf8')
     service += `import { probe as probe${i} } from './lib/${name}.ts'\n`
-    service += `all['${name}'] = await probe${i}({ host: 'ignored', password: 'ignored' })\n`
+    service += `all['${name}'] = await probe${i}({ host: 'localhost', password: 'ignored' })\n`
   }
   // The length of a log line is limited.
   service += 'for (const part of JSON.stringify(all).match(/.{1,5000}/g)) log(part)\n'

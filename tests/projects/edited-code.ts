@@ -8,7 +8,7 @@ import { readText } from './lib/client'
 
 const migrate = 'create table visits (id serial)'
 await database.migrate(migrate)
-const pool = new Pool({ host: 'db', max: 2 })
+const pool = new Pool({ host: 'localhost', max: 2 })
 
 const app = new Hono()
 app.get('/', async (c: Context) => {

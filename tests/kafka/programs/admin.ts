@@ -19,6 +19,7 @@ export const adminPrograms: Programs = {
       longName: await create('x'.repeat(250), {}),
       validated: await create('validated', {}, true),
       noPartitions: await create('empty', { numPartitions: 0 }),
+      tooManyReplicas: await create('replicated', { replicationFactor: 3 }),
       noReplicas: await create('unstored', { replicationFactor: 0 }),
       invalidRetention: await create('soon', configure('retention.ms', 'soon')),
       negativeRetention: await create('negative', configure('retention.ms', '-2')),

@@ -91,10 +91,9 @@ function createTopic(
   if (partitions > maxPartitionCount)
     warn(`In the simulation, a topic can have at most ${maxPartitionCount} partitions.`)
   if (partitions < 1 || partitions > maxPartitionCount) return KafkaErrorCode.invalidPartitions
-  if (replicationFactor === 0 || replicationFactor < -1)
-    return KafkaErrorCode.invalidReplicationFactor
   if (replicationFactor > 1)
-    warn('The simulation has one Kafka broker, so it ignores the replicationFactor.')
+    warn('The simulation has one Kafka broker, so the replicationFactor must be 1.')
+  if (Math.abs(replicationFactor) !== 1) return KafkaErrorCode.invalidReplicationFactor
   let retentionMs = -1
   for (const { name, value } of configs) {
     if (name === 'retention.ms') {

@@ -35,11 +35,6 @@ function getTtlMs({ cacheControl = '' }: StoredObject, defaultMs: number): numbe
 
 function warnAboutRequest(host: ComponentHost, request: HttpRequestMessage): void {
   warnAboutIgnoredHeaders(host, request)
-  if (request.path.includes('?')) {
-    host.warn(
-      'The simulated CDN ignores the query string, but many CDNs include it in the cache key. To publish a new version, put the version in the key of the object.',
-    )
-  }
   const { sim, instance } = host
   const { place } = sim.recorder.lanes[sim.currentCall!.fromLane]!
   if (place && place !== instance.replica.region && instance.service.regions.includes(place)) {
@@ -51,13 +46,15 @@ function warnAboutRequest(host: ComponentHost, request: HttpRequestMessage): voi
 
 export function startCdn(host: ComponentHost, config: ComponentConfig<'cdn'>): void {
   const { sim, instance } = host
-  const entries = new Map<string, EdgeEntry>()
+  /** The entries of each object, by their query strings. */
+  const objects = new Map<string, Map<string, EdgeEntry>>()
 
   /** A purge removes a pending entry too, so its object is served once and is not kept. */
-  function* fetchFromOrigin(key: string): ComponentSteps<EdgeEntry> {
+  function* fetchFromOrigin(key: string, query: string): ComponentSteps<EdgeEntry> {
     const entry: EdgeEntry = { waiters: [], outcome: null, fetchedUs: 0, expiresUs: 0 }
-    const previous = entries.get(key)
-    entries.set(key, entry)
+    const entries = objects.get(key) ?? new Map<string, EdgeEntry>()
+    const previous = entries.get(query)
+    objects.set(key, entries.set(query, entry))
     try {
       const object = yield host.call(config.origin, 'GetObject', key, {
         timeoutMs: defaultTimeoutMs,
@@ -104,11 +101,12 @@ export function startCdn(host: ComponentHost, config: ComponentConfig<'cdn'>): v
     warnAboutRequest(host, request)
     const key = parseObjectPath(path)
     if (key === null) return createTextResponse(400, 'The path is not a valid key.')
-    let entry = entries.get(key)
+    const query = path.replace(/^[^?]*/, '')
+    let entry = objects.get(key)?.get(query)
     const isHit = entry !== undefined && sim.now < entry.expiresUs
     sim.metrics.count(`${instance.service.name}.${isHit ? 'hits' : 'misses'}`, 1)
     if (entry?.waiters) yield entry.waiters.push(sim.currentCall!)
-    else if (!isHit) entry = yield* fetchFromOrigin(key)
+    else if (!isHit) entry = yield* fetchFromOrigin(key, query)
     const { outcome, fetchedUs } = entry!
     if (outcome === null) return createTextResponse(404, `The object '${key}' does not exist.`)
     if (outcome instanceof Error) {
@@ -123,7 +121,7 @@ export function startCdn(host: ComponentHost, config: ComponentConfig<'cdn'>): v
   })
   host.handle('Purge', function* ({ key, prefix }: { key?: string; prefix?: string }) {
     if (config.requestMs > 0) yield host.work(config.requestMs)
-    if (prefix === undefined) entries.delete(key!)
-    else for (const cached of entries.keys()) if (cached.startsWith(prefix)) entries.delete(cached)
+    if (prefix === undefined) objects.delete(key!)
+    else for (const cached of objects.keys()) if (cached.startsWith(prefix)) objects.delete(cached)
   })
 }

@@ -116,7 +116,7 @@ export class ClientConnection {
   }
 
   connect(callback: PgCallback): void {
-    const { sim, instance, nextTick } = this.#environment
+    const { sim, instance, nextTick, startTimer } = this.#environment
     if (!instance.alive) return
     const refusal = this.#findConnectRefusal()
     if (refusal !== null) {
@@ -136,10 +136,11 @@ export class ClientConnection {
     })
     this.#session = session
     const origin = { params: [], shown: undefined, line: asyncContext.line, request: sim.request }
-    session.connect({ ...origin, text: '' }, (error) => {
+    const socketError = session.connect({ ...origin, text: '' }, (error) => {
       if (error !== null) this.#fail(this.#toError({ ...error, severity: 'FATAL' }, origin.line))
       else this.#runFromSocket(() => this.#finishConnecting())
     })
+    if (socketError !== null) startTimer(() => this.#fail(socketError), 1)
   }
 
   #finishConnecting(): void {

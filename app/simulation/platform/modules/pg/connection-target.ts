@@ -1,15 +1,18 @@
 /** Decides which database a client connects to, and which of its options have no effect. */
 import { getInstanceDatabaseName } from '../../../engine/database-interface.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
+import { createRefusedError, createUnknownHostError, localHosts } from '../socket-errors.ts'
 import type { ParameterReader } from './startup-settings.ts'
 
 interface ConnectionTarget {
   /** Undefined for the primary. */
   readonly replica: string | undefined
   readonly warnings: readonly string[]
+  /** Set if no database has this address. */
+  readonly error?: Error
 }
 
-const localHosts = ['localhost', '127.0.0.1', '[::1]', '::1']
+const postgresPort = 5432
 const ignoredOptions =
   'user password ssl sslmode keepAlive stream replication client_encoding enableChannelBinding'.split(
     ' ',
@@ -26,18 +29,18 @@ export function resolveConnectionTarget(
   const [name = ''] = host.replace(/^database\//, '').split('.')
   const replica = replicas.find((one) => one.toLowerCase() === name.toLowerCase())
   const ownNames = [primary, instance.service.name]
-  const warnings: string[] = []
   if (replica === undefined && !ownNames.includes(name) && !localHosts.includes(host)) {
-    const advice =
-      replicas.length === 0
-        ? 'The database has no read replicas.'
-        : `The hosts of its read replicas are: ${replicas.join(', ')}.`
-    warnings.push(
-      `The simulation has no database at the host '${host}' for this service, so pg connects to the primary, whose host is '${primary}'. ${advice}`,
-    )
+    const hosts = [primary, ...replicas].join(', ')
+    const advice = `pg found no database at the host '${host}'. Use localhost, or one of these hosts: ${hosts}.`
+    return { replica, warnings: [advice], error: createUnknownHostError(host) }
   }
+  const port = Number.parseInt(String(read('port')), 10)
+  if (port !== postgresPort) {
+    const advice = `pg found no database at port ${port}. Use port ${postgresPort}.`
+    return { replica, warnings: [advice], error: createRefusedError(host, port) }
+  }
+  const warnings: string[] = []
   const ignored = ignoredOptions.filter((option) => read(option))
-  if (Number(read('port')) !== 5432) ignored.push('port')
   if (![...ownNames, 'postgres'].includes(String(read('database') || primary)))
     ignored.push('database')
   if (ignored.length > 0) {

@@ -167,7 +167,8 @@ export class DriverSession {
     return this.#hasFailed ? 'E' : 'T'
   }
 
-  connect(query: DriverQuery, done: (error: DatabaseErrorFields | null) => void): void {
+  /** If no database has the address, this returns the error of the socket and never calls `done`. */
+  connect(query: DriverQuery, done: (error: DatabaseErrorFields | null) => void): Error | null {
     const [sim, instance, { read, error }] = [this.#sim, this.#instance, this.#startup]
     const target = resolveConnectionTarget(
       read,
@@ -177,9 +178,11 @@ export class DriverSession {
     const refusals = error?.code === '0A000' ? [`${error.message}.`] : []
     for (const message of [...target.warnings, ...refusals])
       warnAboutLimit({ sim, instance, line: query.line }, message)
+    if (target.error) return target.error
     this.#session.replica = target.replica
     const { loginSettings } = this.#startup
     this.#send('connect', '', query, (failure) => done(failure ?? error), { loginSettings })
+    return null
   }
 
   /** Closes the connection, which rolls back an open transaction. */

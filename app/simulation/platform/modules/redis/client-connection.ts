@@ -1,4 +1,5 @@
 /** Connects and reconnects a client, with the states, events, and timeouts of node-redis 6. */
+
 import { asyncContext } from '../../../engine/async-context.ts'
 import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import { measurePayloadBytes } from '../../../engine/metering/payload-size.ts'
@@ -7,7 +8,9 @@ import type { PublishedMessage } from '../../components/cache/session-commands.t
 import { noTimer, startClientTimer } from '../client-timer.ts'
 import { findComponent } from '../component-connection.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
+import { createRefusedError, localHosts } from '../socket-errors.ts'
 import type { ClientSettings, CommandOptions } from './client-options.ts'
+import { redisPort } from './client-options.ts'
 import { CommandQueue, canBlock } from './command-queue.ts'
 import type { RedisErrors } from './errors.ts'
 import { decideReconnection } from './reconnect-strategy.ts'
@@ -17,6 +20,15 @@ import { redisWarnings } from './warnings.ts'
 export interface ClientEvents {
   emit(event: string, ...args: unknown[]): unknown
   listenerCount(event: string): number
+}
+
+/** A local host means the lab's cache, if it has only one. */
+function findCache(context: BuiltinModuleContext, host: string): string {
+  const caches = [...context.sim.deployment.services.values()].filter(
+    ({ component }) => component === 'cache',
+  )
+  if (localHosts.includes(host) && caches.length === 1) return caches[0]!.name
+  return findComponent(context, 'createClient', 'cache', host).name
 }
 
 export class ClientConnection {
@@ -41,6 +53,7 @@ export class ClientConnection {
   readonly #context: BuiltinModuleContext
   readonly #errors: RedisErrors
   readonly #settings: ClientSettings
+  readonly #cache: string
   readonly #events: ClientEvents
   readonly #queue: CommandQueue
   /** The line that created the client. */
@@ -62,7 +75,7 @@ export class ClientConnection {
     this.#errors = errors
     this.#settings = settings
     this.#events = events
-    findComponent(context, 'createClient', 'cache', settings.host)
+    this.#cache = findCache(context, settings.host)
     this.#queue = new CommandQueue(context, errors)
   }
 
@@ -168,8 +181,14 @@ export class ClientConnection {
 
   #attempt(): void {
     const { sim, instance } = this.#context
-    const { host, connectTimeoutMs } = this.#settings
+    const { host, port, connectTimeoutMs } = this.#settings
+    const onRefused = (): void => this.#onSocketError(createRefusedError(host, port))
     this.#disconnect()
+    if (port !== redisPort) {
+      this.#warn(`Redis found no cache at port ${port}. Use port ${redisPort}.`, this.#line)
+      this.#setTimer(1, onRefused)
+      return
+    }
     this.#setTimer(connectTimeoutMs, () =>
       this.#onSocketError(new this.#errors.ConnectionTimeoutError()),
     )
@@ -178,7 +197,7 @@ export class ClientConnection {
     const onReply = (): void => {
       if (--remaining === 0) this.#onReady()
     }
-    const socket = sim.openCallConnection(instance, host, {
+    const socket = sim.openCallConnection(instance, this.#cache, {
       onOpen: () => {
         this.#restartSocketTimeout()
         this.#emit('connect')
@@ -190,10 +209,7 @@ export class ClientConnection {
           this.#queue.write(command, socket)
         }
       },
-      onRefused: () => {
-        const error = new Error(`connect ECONNREFUSED ${host}:6379`)
-        this.#onSocketError(Object.assign(error, { code: 'ECONNREFUSED', syscall: 'connect' }))
-      },
+      onRefused,
       onGreeted: onReply,
       onData: () => this.#socket === socket && this.#restartSocketTimeout(),
       onMessage: (message) => this.#onMessage(message as PublishedMessage),

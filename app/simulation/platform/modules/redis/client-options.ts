@@ -16,6 +16,7 @@ export interface CommandOptions {
 /** A duration or a length of 0 means that there is no limit. */
 export interface ClientSettings {
   readonly host: string
+  readonly port: number
   readonly commandOptions: CommandOptions
   readonly disableOfflineQueue: boolean
   readonly maxQueueLength: number
@@ -26,6 +27,7 @@ export interface ClientSettings {
   readonly scripts: object
 }
 
+export const redisPort = 6379
 const defaultTimeoutMs = 5_000
 const ignoredOptions = ['username', 'password', 'name', 'disableClientInfo']
 const clientOptions = [
@@ -50,9 +52,9 @@ export function parseClientOptions(given: unknown): ClientSettings {
   const caller = 'createClient'
   const options = readOptions(caller, given, clientOptions)
   const socket: Record<string, unknown> = Object(options.socket)
-  const { url = socket.host && `redis://${socket.host}` } = options
-  const [, tls, credentials, host] =
-    /^redis(s)?:\/\/(.*@)?([^:/]+)(?::\d+)?\/?0?$/.exec(String(url)) ?? []
+  const { url = `redis://${socket.host ?? 'localhost'}` } = options
+  const [, tls, credentials, host, port = socket.port ?? redisPort] =
+    /^redis(s)?:\/\/(.*@)?([^:/]+)(?::(\d+))?\/?0?$/.exec(String(url)) ?? []
   if (host === undefined) {
     const problem = "url must name a cache and no database, as in { url: 'redis://cache' }"
     const message = `${caller}(): ${problem}, but received ${describeValue(url)}.`
@@ -83,6 +85,7 @@ export function parseClientOptions(given: unknown): ClientSettings {
   const { connectTimeout = defaultTimeoutMs, socketTimeout, reconnectStrategy } = socket
   return {
     ...{ host, disableOfflineQueue, reconnectStrategy, scripts: Object(options.scripts) },
+    port: Number(port),
     commandOptions: { timeout: defaultTimeoutMs, ...commandOptions },
     maxQueueLength: checkAmount(caller, 'commandsQueueMaxLength', options.commandsQueueMaxLength),
     pingIntervalMs: checkAmount(caller, 'pingInterval', options.pingInterval),

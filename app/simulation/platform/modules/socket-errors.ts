@@ -1,0 +1,17 @@
+/** The errors of Node.js for an address at which a client finds no server. */
+
+/** These hosts mean the service's own database or cache. */
+export const localHosts = ['localhost', '127.0.0.1', '[::1]', '::1']
+
+export const createUnknownHostError = (hostname: string): Error =>
+  Object.assign(new Error(`getaddrinfo ENOTFOUND ${hostname}`), {
+    code: 'ENOTFOUND',
+    syscall: 'getaddrinfo',
+    hostname,
+  })
+
+export const createRefusedError = (host: string, port: number): Error =>
+  Object.assign(new Error(`connect ECONNREFUSED ${host}:${port}`), {
+    code: 'ECONNREFUSED',
+    syscall: 'connect',
+  })
