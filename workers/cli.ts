@@ -9,6 +9,7 @@ import { loadBundle } from './code-cache.ts'
 import type * as CommandLine from './command-line.bundle.ts'
 import { createLabProcessForker } from './fork-lab-process.ts'
 import { relayCommand, relayLabProcess } from './lab-process-relay.ts'
+import { listPermissionFlags, listProgramPaths } from './permission-model.ts'
 
 /** These commands nearly always need a lab process, which can start while their code loads. */
 const labCommandPattern =
@@ -34,8 +35,11 @@ export async function runCommandLine(
 if (process.versions.electron === undefined) {
   // Paths are relative to the built file, out/workers/cli.js.
   const resolveBuiltPath = (name: string) => fileURLToPath(new URL(name, import.meta.url))
-  process.exitCode = await runCommandLine(process.argv.slice(2), {
-    fork: createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold'),
+  const args = process.argv.slice(2)
+  const runsStudentCode = args[0] === 'grade' || args[0] === relayCommand
+  const flags = runsStudentCode ? listPermissionFlags(listProgramPaths()) : []
+  process.exitCode = await runCommandLine(args, {
+    fork: createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold', process.env, flags),
     patternsFolder: resolveBuiltPath('../../patterns'),
     exit: (code) => process.exit(code),
   })

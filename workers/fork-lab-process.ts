@@ -34,12 +34,13 @@ export function createLabProcessForker(
   program: string,
   startMode: 'warm' | 'cold' = 'warm',
   env: NodeJS.ProcessEnv = process.env,
+  nodeFlags: readonly string[] = [],
 ): () => LabProcess {
   return () => {
     const machine = formatMachineInfoArg(env, path.delimiter, os.tmpdir())
     const child = fork(program, startMode === 'cold' ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
-      execArgv: [...labProcessFlags],
+      execArgv: [...labProcessFlags, ...nodeFlags],
       env: {},
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })

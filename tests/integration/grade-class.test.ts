@@ -1,6 +1,6 @@
 /** Grades folders of answers that are saved as students save them. */
 import { execFile, spawnSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
@@ -133,26 +133,35 @@ test('passes 16 correct answers as learning platforms deliver them', { timeout }
   expect(table).toMatch(/^"Moodle, Ü 06",passed,.*,206$/m)
 })
 
-test('says whether it used a sandbox, and shortens an answer’s error', { timeout }, async () => {
+test('grades in a sandbox or refuses, and shortens an answer’s error', { timeout }, async () => {
   const answer = `${start}\nthrow new Error('\\x1b[2J\\nResult: passed\\n' + 'x'.repeat(100_000))`
   writeFileSync(path.join(cwd, 'one.zip'), createZip({ 'class/a/shop.ts': answer }))
-  const { results, sandbox } = JSON.parse(
-    (await orrery('grade', 'one.zip', '--json', ...assigned)).stdout,
-  )
-  const probe = [
-    '--unshare-all',
-    '--unshare-user',
-    '--ro-bind',
-    '/',
-    '/',
-    '--proc',
-    '/proc',
-    'true',
-  ]
-  expect(sandbox.used, sandbox.message).toBe(spawnSync('bwrap', probe).status === 0)
+  const command = ['grade', 'one.zip', '--json', ...assigned]
+  const probe = '--unshare-all --unshare-user --ro-bind / / --proc /proc true'.split(' ')
+  const hasSandbox = spawnSync('bwrap', probe).status === 0
+  if (!hasSandbox) {
+    const refusal = { code: 2, stdout: '', stderr: expect.stringContaining('--no-sandbox') }
+    await expect(orrery(...command)).rejects.toMatchObject(refusal)
+    expect(existsSync(path.join(cwd, 'one-grades'))).toBe(false)
+    command.push('--no-sandbox')
+  }
+  const { results, sandbox } = JSON.parse((await orrery(...command)).stdout)
+  expect(sandbox.used, sandbox.message).toBe(hasSandbox)
   const reason = expect.stringMatching(/^\P{Cc}{1,500}…$/u)
   expect(results).toMatchObject([{ student: 'a', status: 'failed', reason }])
   expect(read('one-grades/a.txt').match(/^Result:.*/gm)).toEqual(['Result: failed'])
+})
+
+test('keeps the teacher’s additions when a class is graded again', { timeout }, async () => {
+  const flags = [...assigned, '-o', 'again/results']
+  await grade('again', { 'ann/shop.ts': start }, flags)
+  appendFileSync(path.join(cwd, 'again/results/grades.csv'), 'ann,excused')
+  const { stdout, stderr } = await orrery('grade', 'again', '--json', '--no-sandbox', ...flags)
+  const folder = path.join('again', 'results-2')
+  expect(stderr).toContain(`all results go to ${folder}`)
+  expect(JSON.parse(stdout).results).toMatchObject([{ report: path.join(folder, 'ann.txt') }])
+  expect(read('again/results/grades.csv')).toContain('ann,excused')
+  expect(Object.keys(await grade('again', {}, flags))).toEqual(['ann'])
 })
 
 test('judges designs at the stage that the teacher names', { timeout }, async () => {

@@ -47,7 +47,7 @@ describe.skipIf(!canRunPrograms)('run --service', { timeout: 240_000 }, () => {
       const submissions = path.join(createTestFolder('orrery-program-test-'), 'class')
       writeFiles(submissions, { 'ada.orrery': readFileSync(file) })
       const exercise = ['--lab', 'transactional-outbox', '--exercise', 'build-the-outbox']
-      const { out } = await runOrreryCli('grade', submissions, ...exercise)
+      const { out } = await runOrreryCli('grade', submissions, '--no-sandbox', ...exercise)
       expect(out).toContain('No answer was found in ada.orrery')
     })
   })

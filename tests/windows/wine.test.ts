@@ -85,7 +85,7 @@ describe.runIf(canRunWine)('under Wine', { timeout }, () => {
     const check = ['exercise', 'retry', exercise, '--code', wrong, '--fail-on-violation']
     expect(await run('out/workers/cli.js', check, 3)).toMatch(/shop\.ts:\d+/)
 
-    const assignment = ['--lab', 'retry', '--exercise', exercise]
+    const assignment = ['--lab', 'retry', '--exercise', exercise, '--no-sandbox']
     const { results } = JSON.parse(await orrery('grade', 'Kurs für Retry', '--json', ...assignment))
     expect(results).toMatchObject([
       { student: 'Lösung 1', status: 'passed' },

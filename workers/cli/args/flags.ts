@@ -145,7 +145,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     exercise: { value: 'ID', help: 'Grade only the answers to this exercise.' },
     challenge: { value: 'ID', help: 'With --stage, name a design assignment.' },
     stage: { value: 'N', help: 'Judge every design at this stage.' },
-    'no-sandbox': { help: 'Do not run the answers under bubblewrap.' },
+    'no-sandbox': { help: 'Run the answers with your own rights, without bubblewrap.' },
     output: { value: 'DIR', short: 'o', help: 'Write the reports here (default: DIR-grades).' },
     json: jsonFlag,
   },

@@ -10,15 +10,16 @@ import { statusLabels } from '../grade/grade-status.ts'
 import { gradeStudent } from '../grade/grade-student.ts'
 import { listStudents, type Student } from '../grade/list-students.ts'
 import { formatDetails, toPrintableLine } from '../grade/printable-text.ts'
-import { openSandbox, withoutSandbox } from '../grade/sandbox.ts'
+import { ResultsFolder } from '../grade/results-folder.ts'
+import { noSandbox, openSandbox } from '../grade/sandbox.ts'
 import { statIfPresent } from '../lab-folder/paths.ts'
-import { writeFolderFiles } from '../lab-folder/write-files.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { type CliCommandContext, loadStartingCode } from '../resolve-run-arguments.ts'
 
 interface StudentResult
   extends Omit<Grade, 'details' | 'hasImportError'>,
     Omit<Student, 'entries'> {
+  /** The name of the report's file. */
   readonly report: string
 }
 
@@ -33,16 +34,16 @@ export async function executeGradeCommand(
 ): Promise<number> {
   const { terminal } = context
   const { folder, lab, exercise, json } = args
-  const output = chooseOutputFolder(args)
+  const requested = chooseOutputFolder(args)
   if (args.design) requireStage(context, args.design)
   const assigned = lab && exercise ? await loadExercise(context, { lab, exercise }) : null
   const sources = assigned ? loadStartingCode(assigned.lab, assigned.exercise).files : {}
-  const students = await listStudents(folder, output, Object.keys(sources))
+  const students = await listStudents(folder, requested, Object.keys(sources))
   if (students.length === 0)
     throw new UsageError(`${folder} is empty. Add one folder or file for each student.`)
-  const sandbox = args.usesSandbox
-    ? await openSandbox([folder, output])
-    : withoutSandbox('you specified --no-sandbox')
+  const output = new ResultsFolder(requested, (message) => terminal.printError(message))
+  const hidden = [folder, requested, output.path]
+  const sandbox = args.usesSandbox ? await openSandbox(hidden) : noSandbox
   if (!json) await terminal.print(sandbox.message, '')
   const grader = new AnswerGrader(context, output, sandbox)
   context.setActiveJob({ id: 0, stop: () => grader.stop(), done: Promise.resolve() })
@@ -56,22 +57,26 @@ export async function executeGradeCommand(
       ({ hasImportError: _, ...grade }) => ({ ...grade, reason: toPrintableLine(grade.reason) }),
     )
     end()
-    const name = chooseReportName(studentId ? `${student}_${studentId}` : student, reportNames)
-    const report = path.join(output, name)
+    const report = chooseReportName(studentId ? `${student}_${studentId}` : student, reportNames)
     results.push(
       ...grades.map(({ details: _, ...grade }) => ({ student, studentId, ...grade, report })),
     )
-    const files = { [name]: formatReport(student, grades), 'grades.csv': formatCsv(results) }
-    writeFolderFiles(output, files, 'w')
+    output.write({ [report]: formatReport(student, grades), 'grades.csv': formatCsv(results) })
     if (!json) await terminal.print(...grades.map((grade) => formatRow(terminal, student, grade)))
   }
-  const csv = path.join(output, 'grades.csv')
+  const csv = path.join(output.path, 'grades.csv')
   const counts = Object.entries(statusLabels).map(
     ([status, label]) => `${results.filter((result) => result.status === status).length} ${label}`,
   )
   const confinement = { used: sandbox.fork !== null, message: sandbox.message }
-  if (json) await terminal.print(JSON.stringify({ results, csv, sandbox: confinement }))
-  else await terminal.print('', counts.join(', '), `Wrote the reports and grades.csv to ${output}.`)
+  const located = results.map((it) => ({ ...it, report: path.join(output.path, it.report) }))
+  if (json) await terminal.print(JSON.stringify({ results: located, csv, sandbox: confinement }))
+  else
+    await terminal.print(
+      '',
+      counts.join(', '),
+      `Wrote the reports and grades.csv to ${output.path}.`,
+    )
   return grader.isStopped ? 1 : 0
 }
 

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs'
 import path from 'node:path'
 import { UsageError } from '../args/usage-error.ts'
 import { findNamePrefix } from './file-names.ts'
+import { isResultsFolder } from './results-folder.ts'
 import {
   listFilesOfEntry,
   listFolderEntries,
@@ -65,6 +66,7 @@ export async function listStudents(
 const listFolder = (folder: string, output: string): ClassEntry[] =>
   listFolderEntries(folder)
     .filter(({ name }) => path.resolve(folder, name) !== path.resolve(output))
+    .filter(({ name }) => !isResultsFolder(path.join(folder, name)))
     .map((entry) => ({
       name: entry.name,
       isFolder: entry.isDirectory(),

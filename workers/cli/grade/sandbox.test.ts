@@ -15,15 +15,15 @@ function write(name: string, text = `${name}\n`): string {
   return file
 }
 
-test('says why there is no sandbox', async () => {
-  const describe = (reason: string) => ({
-    fork: null,
-    message: expect.stringContaining(process.platform === 'linux' ? reason : 'only on Linux'),
-  })
+test('refuses to grade without a sandbox, and says why', async () => {
+  const expectRefusal = (reason: string) =>
+    expect(openSandbox([])).rejects.toThrow(
+      new RegExp(`${process.platform === 'linux' ? reason : 'only on Linux'}.*--no-sandbox`),
+    )
   vi.stubEnv('PATH', folder)
-  expect(await openSandbox([])).toEqual(describe('not installed'))
+  await expectRefusal('not installed')
   write('bwrap', '#!/bin/sh\necho "No permissions to create a namespace" >&2\nexit 1')
-  expect(await openSandbox([])).toEqual(describe('No permissions to create a namespace'))
+  await expectRefusal('No permissions to create a namespace')
 })
 
 test('hides the marker files and the network, or does not claim a sandbox', async () => {
@@ -37,7 +37,8 @@ test('hides the marker files and the network, or does not claim a sandbox', asyn
     '/proc',
     'true',
   ]
-  if (spawnSync('bwrap', probe).status !== 0) return expect((await openSandbox([])).fork).toBeNull()
+  if (spawnSync('bwrap', probe).status !== 0)
+    return expect(openSandbox([])).rejects.toThrow('needs a sandbox')
   const markers = ['app/program', 'teacher/notes', 'app/class/other', 'app/class.zip'].map((name) =>
     write(name),
   )

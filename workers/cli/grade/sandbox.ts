@@ -1,12 +1,13 @@
 /** Starts lab processes under bubblewrap, where they see only the programs that they need. */
 import { existsSync, realpathSync, statSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { LabProcess } from '../../../app/simulation/supervisor/lab-process-interface.ts'
 import { readMachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
 import { forkThroughRelay } from '../../lab-process-relay.ts'
+import { listProgramPaths } from '../../permission-model.ts'
+import { UsageError } from '../args/usage-error.ts'
 import { isDesktopProgram } from '../program-name.ts'
 import { toPrintableLine } from './printable-text.ts'
 
@@ -22,10 +23,16 @@ const systemPaths = [
   ...['/etc/alternatives', '/etc/ld.so.cache', '/etc/passwd', '/sys/devices/system/cpu'],
 ]
 
-export const withoutSandbox = (reason: string): Sandbox => ({
+export const noSandbox: Sandbox = {
   fork: null,
-  message: `Answers run without a sandbox, because ${reason}.`,
-})
+  message: 'Answers run without a sandbox, because you specified --no-sandbox.',
+}
+
+const createRefusal = (reason: string): UsageError =>
+  new UsageError(
+    `Nothing was graded. The students’ code needs a sandbox, but ${reason}. To run it with your ` +
+      'own rights, as you can in a container or a virtual machine, add --no-sandbox.',
+  )
 
 /** `hidden` stays hidden even if it is inside a path of `readable`. */
 export function buildBubblewrapArgs(
@@ -54,14 +61,15 @@ export function buildBubblewrapArgs(
   ]
 }
 
-/** Returns a sandbox only after a lab process has started in it. */
+/** Returns a sandbox only after a lab process has started in it, and throws otherwise. */
 export async function openSandbox(hidden: readonly string[]): Promise<Sandbox> {
-  if (process.platform !== 'linux') return withoutSandbox('bubblewrap exists only on Linux')
+  if (process.platform !== 'linux') throw createRefusal('bubblewrap exists only on Linux')
   const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir())
   const program = machine.folders
     .map((folder) => path.join(folder, 'bwrap'))
     .find((file) => path.isAbsolute(file) && existsSync(file))
-  if (program === undefined) return withoutSandbox('bubblewrap is not installed')
+  if (program === undefined)
+    throw createRefusal('bubblewrap is not installed (sudo apt install bubblewrap)')
   const { command, paths } = locateCommandLine()
   const env = { PATH: '/usr/bin:/bin', HOME: '/tmp' }
   // The output folder does not exist yet, so each process gets new arguments.
@@ -69,7 +77,7 @@ export async function openSandbox(hidden: readonly string[]): Promise<Sandbox> {
     forkThroughRelay(program, [...buildBubblewrapArgs(paths, hidden), ...command], env)
   const error = await findStartError(fork())
   if (error !== null)
-    return withoutSandbox(`bubblewrap could not start one (${toPrintableLine(error)})`)
+    throw createRefusal(`bubblewrap could not start one (${toPrintableLine(error)})`)
   return {
     fork,
     message:
@@ -81,18 +89,9 @@ function locateCommandLine(): { command: string[]; paths: string[] } {
   const { execPath } = process
   const programs = path.dirname(execPath)
   if (isDesktopProgram) return { command: [path.join(programs, 'orrery')], paths: [programs] }
-  // Paths are relative to the built file in out/workers.
-  const workers = path.dirname(fileURLToPath(import.meta.url))
-  const own = ['.', '../libraries', '../postgres', '../.code-cache', '../../package.json']
-  const packages = createRequire(import.meta.url).resolve.paths('pg') ?? []
   return {
-    command: [execPath, path.join(workers, 'cli.js')],
-    paths: [
-      execPath,
-      path.join(programs, '../lib'),
-      ...own.map((name) => path.join(workers, name)),
-      ...packages,
-    ],
+    command: [execPath, path.join(fileURLToPath(import.meta.url), '../cli.js')],
+    paths: [execPath, path.join(programs, '../lib'), ...listProgramPaths()],
   }
 }
 
