@@ -27,6 +27,7 @@ interface LiveSeat {
 interface RecordingStorage {
   /** Marks the run's code and SQL as the user's own, so that its file needs no approval. */
   trustCode(replay: Replay): void
+  identifyCredential(value: string): string
   describeLab(spec: RunSpec): Promise<SavedLab>
   save(file: string, text: string): Promise<void>
 }
@@ -79,6 +80,7 @@ export class LiveRuns {
         ...seat,
         spec,
         settings,
+        identify: this.#storage.identifyCredential,
         onReady: (access) => caller.emit('live', { run: live.id, access }),
         onActivity: (activity) => caller.emit('live', { run: live.id, activity }),
         onGrowth: (read) => saver.noteGrowth(read),

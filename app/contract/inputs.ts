@@ -4,6 +4,7 @@ import {
   createTitledObjectSchema,
   faultSchema,
   labIdSchema,
+  userInputSchema,
 } from '../model/protocol/input-schemas.ts'
 import { workspaceIdSchema } from './workspace-schema.ts'
 
@@ -30,5 +31,14 @@ export const inputMethods = {
     params: z.strictObject({ saved: savedInput }),
     result: z.object({}),
     says: 'Adds, changes, or removes an input. A run sends only the inputs in its own `faults`.',
+  },
+  replaceCredentials: {
+    params: z.strictObject({
+      lab: labIdSchema,
+      input: userInputSchema,
+      ownValues: z.array(z.string()),
+    }),
+    result: z.object({ input: userInputSchema, names: z.array(z.string()) }),
+    says: 'Replaces each credential in an input with a placeholder, unless it is in the lab’s files or in `ownValues`. Call it before you save or run a new input.',
   },
 }

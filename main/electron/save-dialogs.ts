@@ -1,5 +1,5 @@
 /** Saves the page's downloads and PDFs through the system's save dialog. */
-import { writeFile } from 'node:fs/promises'
+import { chmod, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { app, type BrowserWindow, dialog, type SaveDialogOptions } from 'electron'
 import type { DesktopLabels } from '../../app/contract/desktop.ts'
@@ -31,6 +31,9 @@ export class SaveDialogs {
       item.on('updated', (_, state) => reportFailure(state))
       item.once('done', (_, state) => {
         if (state === 'completed') this.#folder = path.dirname(item.getSavePath())
+        // Replays and exports can contain inputs. Some file systems have no permissions.
+        if (state === 'completed' && /\.(orrery|json)$/.test(name))
+          chmod(item.getSavePath(), 0o600).catch(() => {})
         reportFailure(state)
       })
     })

@@ -170,12 +170,14 @@ describe.skipIf(!hasClients)('a live lab', { timeout: 300_000 }, () => {
     )
     expect(
       await getStatus(
-        `${url.replace('127.0.0.1', 'localhost')} -b other=app -H 'Authorization: a'`,
+        `${url.replace('127.0.0.1', 'localhost')} -b other=app -H 'Authorization: Bearer s3cr'`,
       ),
     ).toBe('404')
-    expect(await lab.stop()).toContain('may hold a credential (authorization)')
+    await lab.waitFor(/The value of authorization was replaced/)
+    await lab.stop()
     const [{ inputs }] = JSON.parse(readFileSync(lab.file, 'utf8')).faults
     expect(inputs).toMatchObject([{ method: 'GET /' }, { kind: 'stop' }])
+    expect(inputs[0].headers.authorization).toBe('Bearer placeholder-1')
     expect(inputs[0].headers).not.toHaveProperty('cookie')
     expect(await getStatus(url)).toBe('000')
   })

@@ -12,7 +12,7 @@ const readText = (file: string): string => readFileSync(file, 'utf8')
 
 function placeOrder(url: string | undefined, id: string): Promise<Response> {
   const body = JSON.stringify({ id, item: 'lens' })
-  return fetch(`${url}/orders`, { method: 'POST', body, headers: { authorization: 'Bearer mine' } })
+  return fetch(`${url}/orders`, { method: 'POST', body, headers: { authorization: 'Bearer s3cr' } })
 }
 
 async function readVerdict(file: string): Promise<string> {
@@ -25,12 +25,13 @@ describe.skipIf(process.platform === 'win32')('serve --save', () => {
   test('writes a private file as the run grows, which replays after a kill', async () => {
     const lab = await serveLab('retry')
     await placeOrder(lab.http.shop, 'mine-1')
-    await expect.poll(lab.readErrors, patience).toContain('credential (authorization)')
+    await lab.waitFor(/authorization was replaced/)
     await placeOrder(lab.http.shop, 'mine-2')
     await expect.poll(() => readText(lab.file), patience).toContain('mine-2')
     lab.child.kill('SIGKILL')
     await lab.exited
     expect(statSync(lab.file).mode & 0o777).toBe(0o600)
+    expect(readText(lab.file)).not.toContain('s3cr')
     expect(JSON.parse(readText(lab.file)).appVersion).toBe(version)
     expect(await readVerdict(lab.file)).toBe('unfinished')
   })

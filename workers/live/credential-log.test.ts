@@ -1,28 +1,55 @@
 import { expect, test } from 'vitest'
+import type { UntimedInput } from '../../app/model/protocol/live-types.ts'
+import { AmqpCommandParser, encodeAmqpCommand } from '../../app/simulation/engine/amqp/frames.ts'
 import { CredentialLog } from './credential-log.ts'
 
-const check = (log: CredentialLog, input: object) => log.addInput(JSON.stringify(input))
-
-test('a token is an outside credential unless the lab has issued it', () => {
-  const log = new CredentialLog()
-  log.addResponse('{"access_token": "a.b.c", "secret": ""}')
-  const own = {
-    method: 'POST /?token=a.b.c&page=1',
-    headers: { authorization: 'Bearer a.b.c' },
-    body: '{"token":"a.b.c"}',
-  }
-  expect(check(log, own)).toEqual([])
-  expect(check(log, { ...own, headers: { authorization: 'Bearer a.b.c.d' } })).toEqual([
-    'authorization',
-  ])
-  expect(check(log, { body: '{"password":"a.b"}' })).toEqual(['password'])
-  expect([...log.outsideNames]).toEqual(['authorization', 'password'])
+const createLog = () =>
+  new CredentialLog({ lab: { id: 'shop', files: { 'lab.ts': "const admin = 'open sesame'" } } })
+const logIn = (password: string): UntimedInput => ({
+  kind: 'send',
+  to: 'shop',
+  method: 'POST /login',
+  body: JSON.stringify({ password }),
 })
 
-test('every cookie of a request must be one that the lab has set', () => {
-  const log = new CredentialLog()
-  log.addCookie('session_token=1; Path=/')
-  log.addCookie('theme=dark')
-  expect(check(log, { headers: { cookie: 'session_token=1; theme=dark' } })).toEqual([])
-  expect(check(log, { headers: { cookie: 'theme=dark; other=2' } })).toEqual(['cookie'])
+test('keeps what the lab has in its files, has sent to a client, or has already recorded', () => {
+  const log = createLog()
+  log.addResponse({ body: '{"id":"a.b.c"}' })
+  log.addResponse({ bodyBase64: btoa('\n\x04wxyz\xff') })
+  log.admit({ kind: 'data', connection: 1, sql: "insert into users values ('s3cr')" }, false)
+  for (const password of ['open sesame', 'a.b.c', 'wxyz', 's3cr'])
+    expect(log.admit(logIn(password), false)).toEqual(logIn(password))
+  expect([...log.replacedNames]).toEqual([])
+  const logins = ['a.b.c.d', 'other', 'a.b.c.d'].map((it) => log.admit(logIn(it), false))
+  expect(logins).toEqual(['placeholder-1', 'placeholder-2', 'placeholder-1'].map(logIn))
+})
+
+test('changes only the calls of an outside program', () => {
+  const log = createLog()
+  const reply: UntimedInput = {
+    kind: 'reply',
+    process: 1,
+    call: 1,
+    response: { status: 200, headers: {}, body: '{"token":"issued"}' },
+  }
+  expect(log.admit(reply, true)).toBe(reply)
+  const request = { method: 'GET', path: '/?token=issued', headers: { 'x-api-key': 'real' } }
+  expect(log.admit({ kind: 'call', process: 1, call: 2, to: 'bank', request }, true)).toMatchObject(
+    { request: { path: '/?token=issued', headers: { 'x-api-key': 'placeholder-1' } } },
+  )
+})
+
+test('replaces the credentials in a message for the broker', () => {
+  const published = encodeAmqpCommand(
+    1,
+    { name: 'basic.publish', exchange: '', routingKey: 'mail' },
+    { properties: { headers: { jwt: 'one', n: 3 } }, body: Buffer.from('{"é":1,"secret":"two"}') },
+  )
+  const bytes = Buffer.from(published).toString('latin1')
+  const admitted = createLog().admit({ kind: 'data', connection: 1, bytes }, false)
+  const { bytes: changed } = admitted as { bytes: string }
+  const { method, content } = new AmqpCommandParser().push(Buffer.from(changed, 'latin1'))[0]!
+  expect(method).toMatchObject({ routingKey: 'mail' })
+  expect(content!.properties.headers).toEqual({ jwt: 'placeholder-2', n: 3 })
+  expect(String(Buffer.from(content!.body))).toBe('{"é":1,"secret":"placeholder-1"}')
 })

@@ -1,35 +1,90 @@
-/** Tells the credentials that a lab has issued in this run from those that come from outside. */
-import { findCredentials } from '../../app/analysis/inputs/inspect-inputs.ts'
+/** Keeps the credentials that a lab has issued in this run, and replaces those from outside. */
+import { isUtf8 } from 'node:buffer'
+import {
+  CredentialReplacer,
+  listStrings,
+  occursIn,
+  type ReplacerOptions,
+} from '../../app/analysis/inputs/credential-replacer.ts'
+import type { UntimedInput } from '../../app/model/protocol/live-types.ts'
+import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import { AmqpCommandParser, encodeAmqpCommand } from '../../app/simulation/engine/amqp/frames.ts'
+
+/** A token must be used for the first time before the lab has sent this much after it. */
+const maxIssuedCharacters = 32 << 20
+const chunkCharacters = 1 << 20
+/** Every client accepts a frame of this size. */
+const minAmqpFrameBytes = 4_096
 
 export class CredentialLog {
-  /** The names under which inputs have carried an outside credential. */
-  readonly outsideNames = new Set<string>()
-  readonly #issued = new Set<string>()
+  readonly #replacer: CredentialReplacer
+  /** The texts of the run, in chunks from the oldest to the newest. */
+  readonly #issued: string[] = ['']
   /** As `name=value`. A browser shares cookies among ports, so all services use one set. */
   readonly #cookies = new Set<string>()
 
-  /** Notes the credentials in a text that the lab sends to a client. */
-  addResponse(text: string): void {
-    for (const { value } of findCredentials(text)) if (value !== '') this.#issued.add(value)
+  constructor({ lab, code, knobs }: Partial<RunSpec>, identify?: ReplacerOptions['identify']) {
+    const files = listStrings([lab?.files, code, knobs])
+    const isOwn = (value: string): boolean => occursIn([...files, ...this.#issued], value)
+    this.#replacer = new CredentialReplacer({ isOwn, identify })
+  }
+
+  /** The names under which a value was replaced. */
+  get replacedNames(): ReadonlySet<string> {
+    return this.#replacer.names
+  }
+
+  /** Notes the texts in a message that the lab sends to a client. */
+  addResponse(message: unknown): void {
+    const { bodyBase64 = '' } = (message ?? {}) as { bodyBase64?: string }
+    const texts = [...listStrings(message), Buffer.from(bodyBase64, 'base64').toString()]
+    if (this.#issued.at(-1)!.length > chunkCharacters) this.#issued.push('')
+    this.#issued.push(`${this.#issued.pop()}\n${texts.join('\n')}`)
+    if (this.#issued.length > maxIssuedCharacters / chunkCharacters) this.#issued.shift()
   }
 
   addCookie(setCookie: string): void {
-    const pair = setCookie.split(';')[0]!.trim()
-    this.#cookies.add(pair)
-    this.addResponse(pair)
+    this.#cookies.add(setCookie.split(';')[0]!.trim())
   }
 
   hasCookie(pair: string): boolean {
     return this.#cookies.has(pair)
   }
 
-  /** Returns the names of the outside credentials in an input. */
-  addInput(json: string): string[] {
-    const isIssued = (part: string): boolean => this.#issued.has(part) || this.hasCookie(part)
-    const names = findCredentials(json).flatMap(({ name, value }) =>
-      value.split('; ').every(isIssued) ? [] : name,
-    )
-    for (const name of names) this.outsideNames.add(name)
-    return names
+  /**
+   * Returns an input as it enters the run. An outside program is one of the lab's services, so
+   * only its calls are changed, and it issues whatever it answers or stores.
+   */
+  admit(input: UntimedInput, isFromProgram: boolean): UntimedInput {
+    const admitted = isFromProgram && input.kind !== 'call' ? input : this.#replace(input)
+    // The recording has these texts anyway, and a later login must match a password among them.
+    this.addResponse(admitted)
+    return admitted
+  }
+
+  #replace(input: UntimedInput): UntimedInput {
+    if (input.kind === 'call')
+      return { ...input, request: this.#replacer.replaceInInput(input.request) }
+    if (input.kind === 'data' && input.bytes !== undefined)
+      return { ...input, bytes: this.#replaceInAmqp(input.bytes) }
+    const hasText = input.kind === 'send' || input.kind === 'data'
+    return hasText ? this.#replacer.replaceInInput(input) : input
+  }
+
+  /** `bytes` is one complete command, with one character for each byte. */
+  #replaceInAmqp(bytes: string): string {
+    const [command] = new AmqpCommandParser().push(Buffer.from(bytes, 'latin1'))
+    if (!command?.content || command.method.name !== 'basic.publish') return bytes
+    const { properties, body } = command.content
+    const text = isUtf8(body) ? Buffer.from(body).toString() : undefined
+    const sent = { headers: properties.headers, body: text }
+    const replaced = this.#replacer.replaceInInput(sent)
+    if (listStrings(replaced).join() === listStrings(sent).join()) return bytes
+    const content = {
+      properties: { ...properties, ...(replaced.headers && { headers: replaced.headers }) },
+      body: replaced.body === undefined ? body : Buffer.from(replaced.body),
+    }
+    const encoded = encodeAmqpCommand(command.channel, command.method, content, minAmqpFrameBytes)
+    return Buffer.from(encoded).toString('latin1')
   }
 }

@@ -137,7 +137,6 @@ function trySetHead(
     for (const [name, value] of Object.entries(message.headers))
       if (!connectionHeaders.test(name)) response.setHeader(name, value)
     for (const cookie of [message.headers['set-cookie'] ?? []].flat()) credentials.addCookie(cookie)
-    credentials.addResponse(JSON.stringify(message.headers))
     response.statusCode = message.status
     return true
   } catch (error) {

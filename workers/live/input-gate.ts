@@ -3,6 +3,7 @@
  */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Socket } from 'node:net'
+import { formatReplacementNotice } from '../../app/analysis/inputs/credential-replacer.ts'
 import {
   type LiveReport,
   liveLimits,
@@ -10,7 +11,7 @@ import {
   type UntimedInput,
 } from '../../app/model/protocol/live-types.ts'
 import type { ConnectionData } from '../../app/simulation/session/live/outside-connection.ts'
-import { CredentialLog } from './credential-log.ts'
+import type { CredentialLog } from './credential-log.ts'
 import { InputBudget, type Refusal, totalRefusal } from './input-budget.ts'
 
 /** The lab process adds the time to an input. */
@@ -50,12 +51,12 @@ export class InputGate {
   readonly #receivers = new Map<number, (message: never) => void>()
   readonly #notices = new Set<string>()
 
-  /** A gate shares the limits and the known credentials of its parent. */
-  constructor(password: string, ports: GatePorts, parent?: InputGate) {
+  /** A gate shares the limits of its parent. */
+  constructor(password: string, ports: GatePorts, credentials: CredentialLog, parent?: InputGate) {
     this.password = password
     this.#ports = ports
     this.#budget = parent === undefined ? new InputBudget() : parent.#budget
-    this.credentials = parent?.credentials ?? new CredentialLog()
+    this.credentials = credentials
   }
 
   /** Present if the clients are one process of a program that replaces a service. */
@@ -76,20 +77,19 @@ export class InputGate {
 
   /** Returns null if the input was accepted. `signal` says that the client has stopped waiting. */
   submit<Message>(
-    input: UntimedInput,
+    received: UntimedInput,
     onResponse?: (message: Message) => void,
     signal?: AbortSignal,
   ): Refusal | null {
+    const input = this.credentials.admit(received, this.program !== undefined)
     const json = JSON.stringify(input)
     const refusal = this.#budget.admit(json.length + timeCharacters)
     if (refusal === totalRefusal) this.#ports.stop(refusal.message)
     if (refusal !== null) return refusal
-    // The recording of a program is saved only on request, which then warns.
-    for (const name of this.credentials.addInput(json))
-      if (this.program === undefined)
-        this.notify(
-          `An input may hold a credential (${name}). It will be saved with this run, so do not share the run if that credential is real.`,
-        )
+    // A notice would end the run of a program, so its report names the replacements instead.
+    if (this.program === undefined)
+      for (const name of this.credentials.replacedNames)
+        this.notify(formatReplacementNotice([name]))
     const client = onResponse && this.#budget.createClientId()
     if (client !== undefined) {
       let streamedInput: number | undefined
@@ -149,6 +149,11 @@ export class InputGate {
   }
 
   deliver({ messages }: LiveReport): void {
-    for (const [client, message] of messages) this.#receivers.get(client)?.(message as never)
+    for (const [client, message] of messages) {
+      const receive = this.#receivers.get(client)
+      if (receive === undefined) continue
+      this.credentials.addResponse(message)
+      receive(message as never)
+    }
   }
 }

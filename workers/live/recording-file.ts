@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { renameWithRetries } from '../retry-rename.ts'
 
-/** Replaces a file atomically. Only its owner can read it, because inputs can hold credentials. */
+/** Replaces a file atomically. Only its owner can read it, because inputs can be private. */
 export async function writePrivateFile(file: string, text: string): Promise<void> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
   try {

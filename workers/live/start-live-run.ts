@@ -17,6 +17,7 @@ import { formatInputTitle } from '../../app/model/protocol/user-inputs.ts'
 import type { LiveRecording } from '../../app/model/sdk/orrery.d.ts'
 import type { LabProcessJobHandle } from '../../app/simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { CredentialLog } from './credential-log.ts'
 import { InputGate } from './input-gate.ts'
 import { LiveListeners, type PortChoice } from './live-listeners.ts'
 import { appendLiveReport } from './live-recording.ts'
@@ -28,6 +29,8 @@ export interface LiveRunOptions extends PortChoice {
   readonly spec: RunSpec
   readonly settings: LiveSettings
   readonly password: string
+  /** Identifies a credential in its placeholder. By default, the credentials are numbered. */
+  readonly identify?: (value: string) => string
   onReady(access: LiveAccess): void
   onActivity(entries: readonly LiveActivity[]): void
   /** Called whenever a recording with an input has changed. `read` returns it as it is then. */
@@ -85,6 +88,7 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     routes,
     inputs: [],
     answers: [],
+    outsideCredentials: [],
   }
   let reason: string | undefined
   let opening: Promise<void> | undefined
@@ -101,10 +105,12 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     options.onActivity([
       { id: --lastNoticeId, atMs: recording.endMs, kind: 'notice', to: '', title, event: 0 },
     ])
-  const gate = new InputGate(password, { send, stop, notify })
+  const credentials = new CredentialLog(spec, options.identify)
+  const gate = new InputGate(password, { send, stop, notify }, credentials)
   const listeners = new LiveListeners(gate, options)
 
   async function open({ system }: NonNullable<LiveReport['ready']>): Promise<void> {
+    credentials.addResponse([system.examples, settings.steps])
     const addresses = await listeners.open(system, settings)
     isOpen = true
     options.onReady({
@@ -116,7 +122,6 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
   }
 
   function readRecorded(): RunSpec {
-    recording.outsideCredentials = [...gate.credentials.outsideNames]
     return { ...spec, liveRecording: recording }
   }
 
@@ -125,7 +130,7 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     if (hasUserInputs(recording)) options.onGrowth?.(readRecorded)
     reason ??= report.limit
     // The activity includes the responses to Send, which no listener sees.
-    for (const { body = '' } of report.activity) gate.credentials.addResponse(body)
+    for (const { body = '' } of report.activity) credentials.addResponse(body)
     gate.deliver(report)
     if (report.activity.length > 0) options.onActivity(report.activity)
     if (report.ready) opening = open(report.ready).catch((error: Error) => stop(error.message))

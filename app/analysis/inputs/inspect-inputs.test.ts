@@ -25,8 +25,8 @@ test('finds credentials in headers, queries, and bodies', () => {
   }
   expect(listCredentialNames([{ ...input, ...request }])).toEqual([
     'api_key',
-    'authorization',
     'password',
+    'authorization',
   ])
-  expect(listCredentialNames([{ ...input, method: 'GET /tokens' }])).toEqual([])
+  expect(listCredentialNames([{ ...input, method: 'GET /tokens?token=placeholder-1' }])).toEqual([])
 })

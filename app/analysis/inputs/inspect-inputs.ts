@@ -3,6 +3,7 @@
 import type { InputSettings } from '../../model/protocol/input-settings.ts'
 import { getInputCode } from '../../model/protocol/user-inputs.ts'
 import type { UserInput } from '../../model/sdk/orrery.d.ts'
+import { listCredentials } from './credential-replacer.ts'
 
 /** Lists the inputs that carry text, including those of a live run. */
 function listSentTexts({
@@ -41,24 +42,17 @@ export function findInputsInJson(text: string): UserInput[] {
   return inputs
 }
 
-const credentialPattern =
-  /(?<![\w-])[\w-]{0,30}?(?:authorization|cookie|token|secret|password|api[-_]?key)(?=[\\"]*\s*[:=]\s*[\\"]*(?:bearer )?([^\\"&]{0,4096}))/gi
-
-/** Finds the headers, parameters, and fields that usually hold a credential. */
-export const findCredentials = (text: string): { name: string; value: string }[] =>
-  [...text.matchAll(credentialPattern)].map(([name, value = '']) => ({
-    name: name.toLowerCase(),
-    value,
-  }))
-
-/** Returns the names of the outside credentials in the inputs that a value contains anywhere. */
+/**
+ * Returns the names of the credentials in the inputs that a value contains anywhere. Releases up to
+ * 0.9.0 stored inputs without replacing their credentials.
+ */
 export function listCredentialNames(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return []
   const { kind, outsideCredentials } = value as Record<string, unknown>
   if (kind === 'live' && Array.isArray(outsideCredentials)) return outsideCredentials.map(String)
   const names =
     kind === 'send' || kind === 'data'
-      ? findCredentials(JSON.stringify(value)).map(({ name }) => name)
+      ? listCredentials(value).map(({ name }) => name)
       : Object.values(value).flatMap(listCredentialNames)
   return [...new Set(names)]
 }

@@ -1252,7 +1252,7 @@ export interface LiveRecording {
   inputs: LiveInput[]
   /** For each input, a hash of what its client received, or 0. */
   answers: number[]
-  /** The names of the headers and fields that may hold a credential which the lab did not issue. */
+  /** The names of the outside credentials that were recorded. It is empty since version 0.10.0. */
   outsideCredentials?: string[] | undefined
 }
 

@@ -1,8 +1,5 @@
 /** Copies a failure as Markdown. It loads on demand, because it needs the diff library. */
-import {
-  findCredentials,
-  listCredentialNames,
-} from '../../../app/analysis/inputs/inspect-inputs.ts'
+import { CredentialReplacer, occursIn } from '../../../app/analysis/inputs/credential-replacer.ts'
 import {
   type FailureReport,
   formatFailureMarkdown,
@@ -30,18 +27,11 @@ export function copyFailure({ given, edits, event, ...rest }: CopiedFailure): vo
   const patch = formatPatch(given, edits)
   const output =
     event === null ? null : collectPrintedOutput(reader, null, { maxLines: maxOutputLines, event })
-  const text = formatFailureMarkdown({ ...rest, patch, output })
-  const copy = (): void =>
-    void navigator.clipboard.writeText(text).then(() => showNotice(t('program.copied')), showError)
-  const added = patch.split('\n').filter((line) => line.startsWith('+'))
-  const names = new Set([
-    ...listCredentialNames(selectInputSettings(runRequest ?? {})),
-    ...findCredentials(added.join('\n').replaceAll("'", '"')).map(({ name }) => name),
-  ])
-  if (names.size === 0) copy()
-  else
-    showNotice(t('story.credentials', { names: [...names].join(', ') }), {
-      isPersistent: true,
-      action: { label: t('story.copyAnyway'), run: copy },
-    })
+  const replacer = new CredentialReplacer({ isOwn: (it) => occursIn(Object.values(given), it) })
+  // An input that an earlier release stored can have a credential, which the output may repeat.
+  replacer.replaceInInputs(selectInputSettings(runRequest ?? {}).inputs)
+  const text = replacer.replaceInText(formatFailureMarkdown({ ...rest, patch, output }))
+  const names = [...replacer.names].join(', ')
+  const notice = names === '' ? t('program.copied') : t('story.copiedWithPlaceholders', { names })
+  navigator.clipboard.writeText(text).then(() => showNotice(notice), showError)
 }

@@ -1,11 +1,13 @@
 /** Changes the inputs of the workspace, and repeats the run with them. */
+import { listCredentials } from '../../../app/analysis/inputs/credential-replacer.ts'
 import type { InputDraft } from '../../../app/analysis/inputs/recorded-inputs.ts'
 import { userInputLimits } from '../../../app/model/protocol/input-limits.ts'
 import type { InputResult } from '../../../app/model/protocol/user-inputs.ts'
 import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../../app/model/trace/format.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import {
   type ActiveInput,
   getInputKey,
@@ -16,6 +18,7 @@ import {
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { startNextRun } from '../run-settings/start-and-stop-run.ts'
+import { replaceCredentials } from './replace-credentials.ts'
 import { sendStore } from './send-store.ts'
 
 /** Most effects of an input, such as the next poll of a relay, occur within this time. */
@@ -77,11 +80,19 @@ export function sendInput(draft: InputDraft, atMs: number, id?: string): string 
   if (length > characters) return t('send.tooLarge', { length, limit: characters })
   if (id === undefined && listActiveInputs().length >= inputs)
     return t('send.tooMany', { limit: inputs })
-  const lastSent = id ?? crypto.randomUUID()
-  saveInput(lastSent, input)
-  sendStore.set({ form: null, selected: lastSent, lastSent, hasPlayheadMoved: false })
-  void runWithInputs()
+  const lab = labStore.get().id!
+  if (listCredentials(input).length === 0) saveAndRun(input, id)
+  else
+    replaceCredentials(lab, input)
+      .then((replaced) => labStore.get().id === lab && saveAndRun(replaced, id))
+      .catch(showError)
   return null
+}
+
+function saveAndRun(input: UserInput, id: string = crypto.randomUUID()): void {
+  saveInput(id, input)
+  sendStore.set({ form: null, selected: id, lastSent: id, hasPlayheadMoved: false })
+  void runWithInputs()
 }
 
 export function removeInputs(removed: readonly ActiveInput[]): void {

@@ -22,7 +22,7 @@ import {
   formatUnevaluatedComparisons,
 } from '../output/comparisons-report.ts'
 import { writeRunCsvFiles } from '../output/export-run-csv.ts'
-import { formatInputsSection, warnAboutCredentials } from '../output/input-report.ts'
+import { formatInputsSection } from '../output/input-report.ts'
 import {
   formatChecksSection,
   formatLatencySection,
@@ -118,7 +118,6 @@ export async function executeRunCommand(
     else for (const line of lines) terminal.printError(line)
   }
   if (save !== undefined) {
-    warnAboutCredentials(terminal, save, spec)
     const line = await saveReplayFile(context, save, { spec, trace, done })
     if (isTextOutput) await terminal.print(line)
     else terminal.printError(line)

@@ -1,11 +1,11 @@
 /** The `trace` command executes one run and exports its trace for other tools. */
 import { writeTraceExport } from '../../../app/analysis/formats/trace-export.ts'
+import { hasInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
-import { warnAboutCredentials } from '../output/input-report.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
-import { assertWritableFile, writeFileFromChunks } from '../output/write-file.ts'
+import { assertWritableFile, privateFileMode, writeFileFromChunks } from '../output/write-file.ts'
 import { type CliCommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 import { runWithProgress } from './run.ts'
 
@@ -22,10 +22,10 @@ export async function executeTraceCommand(
   const { result, series } = done
   const { error, fingerprint } = result
   if (rows.count > 0 || error === null) {
-    warnAboutCredentials(terminal, file, spec)
     const replaced = await writeFileFromChunks(
       file,
       writeTraceExport(format, { trace: rows, result, series }),
+      hasInputSettings(spec) ? privateFileMode : undefined,
     )
     await terminal.print(
       formatRunTitle(terminal, title, spec),

@@ -1,6 +1,4 @@
-import { listCredentialNames } from '../../../app/analysis/inputs/inspect-inputs.ts'
-import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
-import type { RunResult, RunSpec } from '../../../app/model/protocol/run-types.ts'
+import type { RunResult } from '../../../app/model/protocol/run-types.ts'
 import {
   formatInputTitle,
   type InputResponse,
@@ -47,12 +45,4 @@ export function formatInputsSection(
     terminal.style('bold', 'Inputs'),
     ...lines.map((line) => `  ${escapeControlCharacters(line)}`),
   ]
-}
-
-export function warnAboutCredentials(terminal: Terminal, file: string, spec: RunSpec): void {
-  const names = listCredentialNames(selectInputSettings(spec)).join(', ')
-  if (names !== '')
-    terminal.warnOnce(
-      `${file} will contain your inputs, which may hold a credential (${names}). Do not share the file if that credential is real.`,
-    )
 }

@@ -6,7 +6,6 @@ import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { createRecordingName, RecordingFile, writePrivateFile } from '../../live/recording-file.ts'
 import { RecordingSaver } from '../../live/recording-saver.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
-import { warnAboutCredentials } from './input-report.ts'
 import { describeSavedLab, formatSavedReplay } from './save-replay.ts'
 
 export interface LiveRunFile {
@@ -26,9 +25,8 @@ export async function openLiveRunFile(
   const saver = new RecordingSaver({
     file: new RecordingFile(createRecordingName(lab.id), (text) => writePrivateFile(file, text)),
     lab: await describeSavedLab(context, lab),
-    beforeSave(recorded, replay) {
+    beforeSave(_, replay) {
       latest = replay
-      warnAboutCredentials(terminal, file, recorded)
     },
     onProblem: (message) => terminal.printError(message),
   })

@@ -12,7 +12,7 @@ import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { version as appVersion } from '../../../package.json' with { type: 'json' }
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import { formatReplayCommand } from './run-report.ts'
-import { writeFileFromChunks } from './write-file.ts'
+import { privateFileMode, writeFileFromChunks } from './write-file.ts'
 
 export interface FinishedCliRun {
   readonly spec: RunSpec
@@ -65,6 +65,6 @@ export async function saveReplayFile(
 ): Promise<string> {
   const written = await writeRunAsReplay(context, run)
   if (typeof written === 'string') return `${file} was not written: ${written}`
-  const hasReplaced = await writeFileFromChunks(file, [written.text])
+  const hasReplaced = await writeFileFromChunks(file, [written.text], privateFileMode)
   return formatSavedReplay(file, run.spec, { replay: written.replay, hasReplaced })
 }

@@ -54,6 +54,9 @@ function withWriteAccess(folder: string, operation: () => void): void {
   }
 }
 
+/** Only the owner can read a file that can contain inputs. */
+export const privateFileMode = 0o600
+
 /**
  * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
  * whether an existing file was replaced.
@@ -61,10 +64,11 @@ function withWriteAccess(folder: string, operation: () => void): void {
 export async function writeFileFromChunks(
   file: string,
   chunks: Iterable<string>,
+  mode = 0o666,
 ): Promise<boolean> {
   const temporary = `${file}.${randomBytes(4).toString('hex')}.tmp`
   try {
-    await pipeline(Readable.from(chunks), createWriteStream(temporary))
+    await pipeline(Readable.from(chunks), createWriteStream(temporary, { mode }))
     const replaced = existsSync(file)
     await renameWithRetries(temporary, file)
     return replaced

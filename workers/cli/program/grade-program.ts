@@ -6,7 +6,6 @@ import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
 import type { ExerciseArgs } from '../args/exercise.ts'
 import { UsageError } from '../args/usage-error.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
-import { warnAboutCredentials } from '../output/input-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
 import { reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile } from '../output/write-file.ts'
@@ -82,7 +81,6 @@ export async function executeProgramExercise(
   if (json) await terminal.print(stringifyLosslessJson(report))
   else await terminal.print(...formatProgramReport(terminal, subject, report, answer))
   if (save !== undefined && run !== undefined) {
-    warnAboutCredentials(terminal, save, run.spec)
     terminal.printError(await saveReplayFile(context, save, run))
   }
   return failOnViolation ? reportVerdict(terminal, toExitReasons(report.verdict)) : 0

@@ -1,5 +1,6 @@
 /** Collects the facts about a program in one trial, and has them judged. */
 
+import { formatReplacementNotice } from '../../../app/analysis/inputs/credential-replacer.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../app/model/protocol/program-types.ts'
@@ -146,6 +147,8 @@ export class ProgramJudge {
     })
     const judge = (ended: EndedProgramTrial): JudgedTrial => {
       const { trace, done: report, timing, interruption } = ended
+      for (const name of ended.replacedCredentials)
+        this.#context.terminal.warnOnce(formatReplacementNotice([name]))
       const run = {
         ...collectRunFacts(trace, report),
         faults: splitFaultList(report.faults).faults,

@@ -79,6 +79,7 @@ export class ProgramInstance {
           },
         },
       },
+      options.gate.credentials,
       options.gate,
     )
     this.#listeners = new LiveListeners(this.gate, { firstPort: 0, ports: new Map() })
@@ -137,7 +138,7 @@ export class ProgramInstance {
   forward({ call, message }: Command<'request'>): void {
     const { method, path, body, bodyBase64 = '' } = message
     const { credentials } = this.gate
-    credentials.addResponse(JSON.stringify(message))
+    credentials.addResponse(message)
     for (const pair of String(message.headers.cookie ?? '').split(';')) credentials.addCookie(pair)
     const reply = (response?: ProgramMessage & { status: number }): void => {
       if (!this.#requests.delete(call)) return

@@ -15,6 +15,7 @@ import type { LiveRecording } from '../../../app/model/sdk/orrery.d.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
+import { CredentialLog } from '../credential-log.ts'
 import { type GatePorts, InputGate } from '../input-gate.ts'
 import { appendLiveReport } from '../live-recording.ts'
 import type { LiveSettings } from '../live-settings.ts'
@@ -47,6 +48,8 @@ export interface ProgramTrialOptions {
 export interface EndedProgramTrial {
   /** An ordinary run that repeats this one without the program. */
   readonly spec: RunSpec
+  /** The names under which the program's calls had a credential from outside the lab. */
+  readonly replacedCredentials: readonly string[]
   readonly done: RunDoneReport
   readonly trace: TraceReader
   /** The last lines that the program printed. They are not part of the recording. */
@@ -74,7 +77,7 @@ class ProgramTrial {
     stop: () => this.#interrupt({ kind: 'full' }),
     notify: (message) => this.#interrupt({ kind: 'refused', message }),
   }
-  readonly #gate = new InputGate(createLivePassword(), this.#ports)
+  readonly #gate: InputGate
   #system: LiveSystem | undefined
   #timing: ProgramTiming | undefined
   #interruption: ProgramInterruption | undefined
@@ -85,6 +88,7 @@ class ProgramTrial {
   constructor(supervisor: Supervisor, options: ProgramTrialOptions) {
     const { spec, program, handlers, settings } = options
     this.#options = options
+    this.#gate = new InputGate(createLivePassword(), this.#ports, new CredentialLog(options.spec))
     const scope = { checks: settings.programChecks, views: [], routes: [] }
     this.#recording = { kind: 'live', epochMs: 0, endMs: 0, ...scope, inputs: [], answers: [] }
     const live = {
@@ -196,12 +200,13 @@ class ProgramTrial {
     for (const id of this.#instances.keys()) this.#kill(id)
     await Promise.all(this.#killings)
     this.#temporaryFolder.remove()
-    this.#recording.outsideCredentials = [...this.#gate.credentials.outsideNames]
+    this.#recording.outsideCredentials = []
     return {
       spec: { ...this.#options.spec, liveRecording: this.#recording },
       done,
       trace: this.#trace,
       output: this.#output,
+      replacedCredentials: [...this.#gate.credentials.replacedNames],
       timing: this.#timing,
       interruption: this.#interruption,
     }
