@@ -16,8 +16,7 @@ test('each file passes, or is ungraded with the version to use', { timeout: 600_
   const results: Record<'student' | 'status' | 'reason', string>[] = JSON.parse(out).results
   const grades = results.map(({ student, status, reason }) => `${student} ${status} ${reason}`)
   expect(grades.length).toBeGreaterThanOrEqual(8)
-  // Without a PostgreSQL server, an answer that needs race tests is ungraded too.
-  const accepted = /^\w+ (passed|ungraded .*(Grade it with|PostgreSQL))/i
+  const accepted = /^\w+ (passed|ungraded .*Grade it with)/i
   expect(grades.filter((grade) => !accepted.test(grade))).toEqual([])
   expect(grades).toContainEqual(expect.stringMatching(/^3ea13a43 ungraded .*earlier than 0\.6\.0/))
   expect(grades).toContainEqual(expect.stringMatching(/^374ebc343 ungraded .*Orrery 0\.7\.0/))

@@ -170,7 +170,9 @@ function defineCommandTests(): void {
     const command = startCommand(folder, `grade class${option}`, { PATH: process.env.PATH })
     expect(await command.ended, command.output).toBe(0)
     const grades = readFileSync(path.join(folder, 'class-grades', 'grades.csv'), 'utf8')
-    expect(grades.match(/,passed,/g), grades).toHaveLength(2)
+    expect(grades).toContain('url-shortener-stage-1,passed,')
+    // The lab has changed since that answer was written.
+    expect(grades).toContain('retry-cap-the-backoff,ungraded,')
   })
 
   test('stops a command on Ctrl+C and leaves nothing behind', async ({ orrery: { folder } }) => {

@@ -17,7 +17,7 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }
   await dialog.getByRole('button', { name: 'Search' }).click()
 
   const found = dialog.getByRole('region', { name: 'Search results' })
-  // With a PostgreSQL server, the count also includes the race tests.
+  // The count includes the race tests.
   await expect(found).toContainText(/(8|14) runs/, { timeout: 90_000 })
   const tried = found.getByRole('region', { name: 'Tried', exact: true })
   await expect(tried.getByRole('rowheader')).toHaveText(['broker', 'database/order', 'order'])
