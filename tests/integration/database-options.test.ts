@@ -195,6 +195,14 @@ describe('read replicas', () => {
     expect((await run(one, code)).texts).toEqual(['2 1 0'])
   })
 
+  test('a crash empties an unlogged table', async () => {
+    const code = `await db.query('create unlogged table fast (v int)'); await db.query('insert into fast values (1)')
+      await until(600)
+      log((await db.query('table fast')).rowCount + ' ' + (await db.query('table t')).rowCount)`
+    const faults = "crash('database/main').at(200, { restartAfterMs: 100 })"
+    expect((await run('', code, { faults })).texts).toEqual(['0 1000'])
+  })
+
   test('a row that a replica cannot apply ends the run with an explanation', async () => {
     const { result } = await start(
       one,

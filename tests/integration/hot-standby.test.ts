@@ -97,6 +97,30 @@ const cases: readonly (readonly [name: string, code: string, expected: string])[
     '1 1 2',
   ],
   [
+    'a materialized view lacks a write that commits between its refresh and its commit',
+    `await db.query('create unique index on totals (n)'); await write()
+    await db.transaction(async (tx) => { ${refresh}; await write() })
+    await sleep(300); await show(pool, 'table totals', count)
+    await db.query('refresh materialized view concurrently totals')
+    await db.query('create materialized view drawn as select random() as v')
+    await sleep(300); await show(pool, 'select n from totals where n = 2', 'delete from totals')
+    const [a, b] = [await db.query('table drawn'), await pool.query('table drawn')]
+    log(String(a.rows[0].v === b.rows[0].v))`,
+    '1 2 2 25006 true',
+  ],
+  [
+    'a replica receives each batch that a procedure commits, even if it is then terminated',
+    `const client = await new Pool().on('error', () => {}).connect()
+    client.on('error', () => {})
+    client.query(\`do $$ begin for i in 1..9 loop
+      insert into posts default values; commit; insert into posts default values; perform pg_sleep(0.5); rollback;
+    end loop; end $$\`).catch(() => {})
+    await sleep(300); await show(pool, count); await sleep(500); await show(pool, count)
+    await db.query('select pg_terminate_backend($1)', [client.processID])
+    await sleep(600); await show(pool, count); await show(db, count)`,
+    '1 2 2 2',
+  ],
+  [
     'transactions have their own snapshots and block nothing',
     `const [a, b] = [await pool.connect(), await pool.connect()]
     await a.query('begin'); await b.query('begin'); await a.query('set transaction isolation level repeatable read')
@@ -155,10 +179,6 @@ test.each([
   ["await db.query('table pg_stat_replication')", 'pg_stat_replication'],
   ["await db.query('set synchronous_commit = remote_apply')", 'asynchronous'],
   ["await db.query('do $$ begin refresh materialized view totals; end $$')", 'DO block'],
-  [
-    `await db.transaction(async (tx) => { await write(tx); ${refresh}; await write(tx) })`,
-    'Refresh the view last',
-  ],
 ])('%s causes one warning', async (code, text) => {
   expect(await run(`for (const _ of [1, 2]) { ${code} }`)).toEqual([
     '',

@@ -121,6 +121,36 @@ test('a history says for how long a fault delays a commit', async () => {
   )
 })
 
+test('a history shows both waits of a deadlock that the run does not outlast', async () => {
+  const share = `await sleep(2_500 - performance.now()); await tx.query('select from accounts for share'); await sleep(50); ${update}`
+  const { trace, tell } = await run([share, share])
+  const story = tell(trace.parent(listRows(trace, EventKind.block)[0]!))
+  expect(story.match(/It waits for a row lock/g)).toHaveLength(2)
+})
+
+test.each([
+  [`${update}; ${update.replace('tx', 'db')}`, /same request.*use tx\.query/],
+  [
+    `await db.query('select pg_advisory_lock(1)'); await Promise.all([db.query('select pg_sleep(2)'), db.query('select pg_advisory_lock(1)')])`,
+    /db is a pool/,
+  ],
+])('warns about a request that blocks itself with %s', async (body, advice) => {
+  const { result } = await run([body])
+  expect(result.remarks.map(({ message }) => message).join()).toMatch(advice)
+})
+
+test('an idle session waits for its client', async () => {
+  const { trace } = await run([
+    'await sleep(500)',
+    `await tx.query("select state, wait_event from pg_stat_activity where xact_start is not null order by 1")`,
+  ])
+  const row = listRows(trace, EventKind.rows).find((it) => /wait_event/.test(trace.name(it)))!
+  expect(trace.payload(row)).toEqual([
+    { state: 'active', wait_event: null },
+    { state: 'idle in transaction', wait_event: 'ClientRead' },
+  ])
+})
+
 test('a response follows from its own statement if several end while the database is busy', async () => {
   const nap = (id: number) =>
     `await tx.query("select ${id}, pg_sleep_until('${new Date(fixedEpochMs + 500).toISOString()}')")`

@@ -20,6 +20,19 @@ export function describeLockWait({ trace, index }: Focus, step: Step): StoryNote
   return [{ kind: 'lock', value: describeAwaitedLock(wait), wait: { ...wait, activity } }]
 }
 
+/** If a wait never ends, this adds the wait of the holder, so that a deadlock is visible. */
+export function addWaitsOfHolders({ trace, index }: Focus, steps: readonly Step[]): Step[] {
+  const isStuck = ({ blocks, endEvent }: Step): boolean => blocks !== undefined && endEvent === 0
+  const all = new Set(steps)
+  for (const step of all) {
+    if (!isStuck(step)) continue
+    const holder = index.findStep(findHolderRow(trace, step.blocks!.at(-1)!))
+    const wait = holder && index.byActivity.get(holder.activity)!.find(isStuck)
+    if (wait !== undefined) all.add(wait)
+  }
+  return [...all]
+}
+
 /**
  * Calls the holder by its letter if the history shows its request. `activities` lists those that
  * the history shows, in the order of their letters and after a 0.

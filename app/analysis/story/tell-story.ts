@@ -19,7 +19,7 @@ import { createRow } from './create-row.ts'
 import { listFaultRows } from './fault-rows.ts'
 import { type Focus, findFocus } from './find-focus.ts'
 import { listObservedValues } from './find-terms.ts'
-import { nameLockHolder } from './lock-notes.ts'
+import { addWaitsOfHolders, nameLockHolder } from './lock-notes.ts'
 import { listStepRows } from './step-rows.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
@@ -187,7 +187,7 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
   const { index, keys, terms, curve, anchor } = focus
   // A challenge relates the rows to its board, and the story of an event has no message to explain.
   const isBrief = run.client === undefined && message !== ''
-  const steps = chooseSteps(focus, isBrief)
+  const steps = addWaitsOfHolders(focus, chooseSteps(focus, isBrief))
   const all = listRows(focus, witness, steps)
   const shown = isBrief ? foldConfirmations(focus, omitLateResponses(all, anchor)) : all
   const rows = omitRepeatedMatches(shown)

@@ -160,6 +160,8 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
    * enabled.
    */
   changed(rows: readonly CommittedRowChange[], job: J): void
+  /** Reports the row changes that a job has committed before its end, as a procedure can. */
+  committedPart(rows: readonly CommittedRowChange[], job: J): void
   /**
    * Calls the actor's `finished` with the job after this much virtual time, and never
    * synchronously.

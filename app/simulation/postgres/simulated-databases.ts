@@ -555,6 +555,8 @@ export class SimulatedDatabases
         this.#breakDriverSessions(instance, row, actor.name)
       return
     }
+    this.#keepChanges(actor.emptyUnloggedTables(), row)
+    this.#replicaSets.get(this.#resolveName(name))?.recordRows(this.#sim.now)
     for (const instance of this.#clients.listConnected(actor)) {
       for (const job of this.#clients.waiting(instance)) {
         if (!job.isAnswered && job.database === actor) this.#interrupt(job)
@@ -754,6 +756,13 @@ export class SimulatedDatabases
 
   changed(rows: readonly CommittedRowChange[], _job: PendingStatement): void {
     this.#keepChanges(rows, this.#sim.recorder.count)
+  }
+
+  committedPart(rows: readonly CommittedRowChange[], job: PendingStatement): void {
+    const { instance, nameId, row, request, databaseName } = job
+    const event = this.#sim.record(EventKind.execute, instance.lane, 0, nameId, 0, row, request, 0)
+    this.#keepChanges(rows, event)
+    this.#replicaSets.get(databaseName)?.recordRows(this.#sim.now)
   }
 
   #keepChanges(rows: readonly CommittedRowChange[], event: number): void {

@@ -227,6 +227,11 @@ export class DatabaseThreadRuntime
     for (const row of rows) this.changes.push({ event: job.executed, ...row })
   }
 
+  committedPart(rows: readonly CommittedRowChange[], job: RuntimeJob): void {
+    this.executed(job)
+    this.changed(rows, job)
+  }
+
   /** Waits for time that was only counted, plus the extra delay of a slowed instance. */
   finishAfter(costUs: number, job: RuntimeJob): void {
     const factor = this.#options.faultFlags.slowdownFactor(job.client.lane)

@@ -37,6 +37,8 @@ const flushMessage = Uint8Array.of(72, 0, 0, 0, 4)
 const terminateMessage = Uint8Array.of(88, 0, 0, 0, 4)
 /** `DestRemote`, with which output goes to the client. */
 const remoteDestination = 2
+/** `WAIT_EVENT_CLIENT_READ`. */
+const clientReadEvent = 0x0600_0000
 const postgresEpochMs = Date.UTC(2000, 0, 1)
 
 /** Returns the status with which the module has called `exit`, if that is what it threw. */
@@ -152,18 +154,24 @@ export class Backends {
         const { suspension } = thrown
         this.#waiting.set(processId, { input, isLogin, suspension })
         const { cause, wakeUs } = suspension
-        return { state: 'waiting', processId, length: this.#writtenBytes, cause, wakeUs }
+        return { state: 'waiting', processId, ...this.#measureIncompleteResponse(), cause, wakeUs }
       }
       if (getExitStatus(thrown) === undefined || processId === firstProcessId) throw thrown
       waits.assertAllRepeated()
       this.#inTransaction.delete(processId)
       system.signals.forget(processId)
       system.processes.exit()
-      return { state: 'ended', processId, length: this.#writtenBytes }
+      return { state: 'ended', processId, ...this.#measureIncompleteResponse() }
     } finally {
       system.effects.stop()
       this.#module.stackRestore(this.#stack)
     }
+  }
+
+  #measureIncompleteResponse(): { length: number; committedLength: number } {
+    const response = this.#buffers.responseBuffer
+    this.#undone.mark(response)
+    return { length: this.#writtenBytes, committedLength: this.#undone.measureCommitted(response) }
   }
 
   #respond(input: Uint8Array, isLogin: boolean, waits: LatchWaits): BackendReply {
@@ -176,6 +184,7 @@ export class Backends {
     memory.writeInt32(addresses.ExecutorCheckPerms_hook, this.#pointers.count)
     // Timers are not delivered here. The simulation times a session that does not wait.
     for (const signal of effects.perform(() => signals.take(processId))) exports.raise(signal)
+    this.#reportWaitEvent(0)
     if (isLogin) this.#logIn(input)
     else this.#processMessages(input)
     const relations = this.countsRelations ? readPendingRelationCounters(memory) : []
@@ -183,6 +192,7 @@ export class Backends {
     // once, because an idle backend has no timer that would do so later.
     memory.bytes[addresses.pgStatForceNextFlush] = 1
     this.#processMessages(flushMessage)
+    this.#reportWaitEvent(clientReadEvent)
     waits.assertAllRepeated()
     this.#undone.mark(this.#buffers.responseBuffer)
     this.#recordTransactionStatus(processId)
@@ -195,6 +205,12 @@ export class Backends {
       relations,
       timeouts: readTimeouts(memory),
     }
+  }
+
+  /** Sets what `pg_stat_activity` shows. A backend never really waits for its client here. */
+  #reportWaitEvent(event: number): void {
+    const { memory } = this.#system
+    memory.writeInt32(memory.readInt32(addresses.my_wait_event_info), event)
   }
 
   #recordTransactionStatus(processId: number): void {

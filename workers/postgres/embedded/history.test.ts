@@ -134,6 +134,10 @@ test.each([
      exception when others then null; end; ADD(12); end`,
     [12],
   ],
+  [
+    'begin ADD(10); commit; perform pg_sleep(1); ADD(11); commit; perform pg_sleep(1); ADD(12); end',
+    [10, 11, 12],
+  ],
   ['begin ADD(10); rollback; ADD(11); end', [11]],
   ['begin ADD(10); commit; ADD(11); FAIL; end', [10]],
   [

@@ -181,6 +181,10 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     this.changes.push(...rows)
   }
 
+  committedPart(rows: readonly CommittedRowChange[]): void {
+    this.changed(rows)
+  }
+
   finishAfter(costUs: number, job: TestDatabaseJob): void {
     this.#schedule(this.#nowUs + Math.round(costUs * this.slowdownFactor), () =>
       this.actor.finished(job),

@@ -15,6 +15,7 @@ const reportStart = `${fieldsBeforeCode}HIST`
 /** Follows one request. PostgreSQL sends a notice immediately, so its offset gives its time. */
 export class UndoneChanges {
   #transactionStart = 0
+  #committedBytes = 0
   /** Where each subtransaction began that the request has started and not ended. */
   readonly #starts: number[] = []
   /** The parts of the response that were written by work that is rolled back, in order. */
@@ -22,7 +23,8 @@ export class UndoneChanges {
 
   recordTransaction(event: number, offset: number): void {
     if (event === transactionEvents.abort) this.#undo(this.#transactionStart, offset)
-    else if (event !== transactionEvents.commit) return
+    else if (event === transactionEvents.commit) this.#committedBytes = offset
+    else return
     this.#transactionStart = offset
   }
 
@@ -37,11 +39,22 @@ export class UndoneChanges {
     if (from < to) this.#ranges.push({ from, to })
   }
 
-  /** Changes the codes of the undone reports in the complete response. */
+  /** Returns the length of the whole messages that precede the request's last commit. */
+  measureCommitted(response: Buffer): number {
+    let at = 0
+    while (at + 5 <= this.#committedBytes) {
+      const end = at + 1 + response.readInt32BE(at + 1)
+      if (end > this.#committedBytes) break
+      at = end
+    }
+    return at
+  }
+
+  /** Changes the codes of the undone reports in the response. */
   mark(response: Buffer): void {
     let at = 0
     for (const { from, to } of this.#ranges) {
-      for (; at < to; at += 1 + response.readInt32BE(at + 1)) {
+      for (; at + 5 <= to; at += 1 + response.readInt32BE(at + 1)) {
         if (at < from || response[at] !== pgMessageTypes.notice) continue
         const body = at + 5
         if (response.toString('latin1', body, body + reportStart.length) === reportStart)

@@ -30,7 +30,10 @@ export function findPoolExhaustion<J extends DatabaseJob>(
   const waiting = queue.list()
   // Further transactions from the line that opened these ones are ordinary load, not nested use.
   const findNestedJob = ({ openingRequest, backend }: PooledConnection<J>) =>
-    waiting.find((job) => job.request === openingRequest && job.line !== backend.transaction!.line)
+    waiting.find(
+      ({ request, control, line }) =>
+        request === openingRequest && (control !== 'begin' || line !== backend.transaction!.line),
+    )
   const isNested = connections.every(findNestedJob)
   if (!isNested && connections.some(({ startedUs }) => nowUs - startedUs < stuckUs)) return null
   const { line } = isNested ? findNestedJob(connections[0]!)! : connections[0]!.backend.transaction!

@@ -213,6 +213,8 @@ export class ConnectionStepper<J extends DatabaseJob> {
     connection.work ??= executor.execute(job, startedUs)
     const step = this.#attempt(() => connection.work!.next())
     if (backend.processId !== 0) this.#byProcessId.set(backend.processId, connection)
+    const early = executor.takeEarlyChanges()
+    if (early.length > 0) this.#host.committedPart(early, job)
     if (step === undefined) {
       job.result = null
       job.error = createBackendTerminatedError(this.#cluster.ended)

@@ -32,6 +32,7 @@ import {
   type DriverResult,
   PgResponseParser,
   PgTransactionStatus,
+  type RowChangeNotice,
 } from '../wire/response-parser.ts'
 import { RelationWorkMeter } from './relation-work.ts'
 
@@ -65,6 +66,8 @@ export class BackendConnection {
   readonly preparedNames = new Set<string>()
   /** What the backend reported about the last statement or script of its client. */
   statementReply: CompletedReply | null = null
+  /** The rows that a request has committed before it waited or exited. The reader empties it. */
+  earlyChanges: readonly RowChangeNotice[] = []
   readonly #cluster: PostgresCluster
   readonly #wire: PgMessageWriter
   readonly #evictionError: DatabaseErrorFields
@@ -235,22 +238,35 @@ export class BackendConnection {
   ): PausableWork<CompletedReply | null> {
     const { response } = this
     let reply = first
+    let earlyCount = 0
     while (reply.state === 'waiting') {
+      earlyCount = this.#readEarlyChanges(reply.committedLength, earlyCount)
       yield reply
       // A crash of the database can have ended the backend during the wait.
       reply = this.#cluster.resume(this.processId)
     }
     response.read(reply.length, description)
+    if (earlyCount > 0) response.rowChanges = response.rowChanges.slice(earlyCount)
     this.#dropUnchangedSettings()
     if (reply.state === 'ready') {
       this.timeouts.valuesMs = reply.timeouts
       this.relationWork.add(reply.relations, this.isIdle)
       return reply
     }
+    this.#readEarlyChanges(reply.committedLength ?? 0, earlyCount)
     this.endError ??= response.error ?? this.#evictionError
     response.setError(this.endError)
     response.status = PgTransactionStatus.idle
     return null
+  }
+
+  /** Each reply repeats the earlier ones. Returns the number of changes that have been read. */
+  #readEarlyChanges(length: number, readCount: number): number {
+    if (length === 0) return readCount
+    const part = new PgResponseParser(this.#cluster, Date)
+    part.read(length, createEmptyPgDescription())
+    this.earlyChanges = this.earlyChanges.concat(part.rowChanges.slice(readCount))
+    return part.rowChanges.length
   }
 
   /** Unlike a server, PGlite also reports a setting that a statement has changed and restored. */

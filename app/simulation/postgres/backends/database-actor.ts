@@ -26,6 +26,7 @@ import {
   readFinalTables,
   type TableLocation,
 } from '../tables/read-tables.ts'
+import { truncateUnloggedTables } from '../tables/unlogged-tables.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { BackendConnection } from './connection.ts'
 import type { InstanceConnectionPool } from './connection-pool.ts'
@@ -193,6 +194,15 @@ export class DatabaseActor<J extends DatabaseJob> {
       const outcome = { result: { rows: [], rowCount: 0 }, error: null }
       this.#host.executed(Object.assign(this.#host.timers!.createRollback(latestJob), outcome))
     }
+  }
+
+  /** Call this after {@link crash}. Returns the resulting row changes. */
+  emptyUnloggedTables(): CommittedRowChange[] {
+    if (this.fatal !== null) return []
+    const notices = truncateUnloggedTables(this.owner)
+    const log = this.#createChangeLog()
+    log?.add(notices)
+    return log?.commit() ?? []
   }
 
   /**

@@ -90,6 +90,15 @@ export class JobExecutor {
     return changes
   }
 
+  /** Returns the changes that a procedure or a script has committed before its end. */
+  takeEarlyChanges(): readonly CommittedRowChange[] {
+    const { earlyChanges } = this.#connection
+    if (earlyChanges.length === 0) return []
+    this.#connection.earlyChanges = []
+    this.#history?.add(earlyChanges)
+    return this.#history?.commit() ?? []
+  }
+
   /** Fails a job that has not begun, with the effect that an error has on its transaction. */
   *refuse(
     job: DatabaseJob,

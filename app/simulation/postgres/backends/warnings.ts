@@ -1,7 +1,7 @@
 /** Collects the warnings about a database's statements, including those stuck at the end. */
 
 import type { RunWarning } from '../../../model/protocol/run-types.ts'
-import type { DatabaseJob, DbTransaction } from '../session-types.ts'
+import type { DatabaseJob, DbTransaction, LockWait } from '../session-types.ts'
 import { findSqlWarnings } from '../sql/sql-warnings.ts'
 import { findPoolExhaustion, type InstanceConnectionPool } from './connection-pool.ts'
 import type { PooledConnection } from './pooled-connection.ts'
@@ -40,14 +40,16 @@ export class DatabaseWarningCollector<J extends DatabaseJob> {
     // The warning about a pool replaces the warnings about each of its transactions.
     const explained = new Set(exhausted.flatMap((exhaustion) => exhaustion.connections))
     const warnings = [...exhausted.map(({ warning }) => warning), ...this.#warnings.values()]
-    for (const connection of connections) {
+    const all = [...connections]
+    for (const connection of all) {
       const { backend, job, openedUs, lockWait } = connection
       if (explained.has(connection)) continue
+      const advice = job && lockWait ? adviseOnWait(job, lockWait, all, poolSize) : ''
       // A standby waits for an advisory lock on purpose.
-      const isStandby = lockWait?.isAdvisory && backend.transaction === null
+      const isStandby = lockWait?.isAdvisory && backend.transaction === null && advice === ''
       if (job !== null && lockWait !== null && !isStandby && endUs - lockWait.sinceUs >= stuckUs) {
         const duration = formatSeconds(endUs - lockWait.sinceUs)
-        const message = `This statement had been blocked for ${duration} when the run ended. It ${describeWait(job)}.`
+        const message = `This statement had been blocked for ${duration} when the run ended. It ${describeWait(job)}.${advice}`
         warnings.push(createWarning(job, message))
       } else if (backend.transaction !== null && endUs - openedUs >= stuckUs)
         warnings.push(createOpenTransactionWarning(backend.transaction, endUs - openedUs))
@@ -55,6 +57,25 @@ export class DatabaseWarningCollector<J extends DatabaseJob> {
     // Several connections can be stuck at one line in the same way.
     return [...new Map(warnings.map((warning) => [getKey(warning), warning])).values()]
   }
+}
+
+/** Recognizes the two mistakes with which a request blocks itself or others through `db`. */
+function adviseOnWait<J extends DatabaseJob>(
+  { request, session }: J,
+  { holders: [holder], isAdvisory }: LockWait,
+  connections: readonly PooledConnection<J>[],
+  poolSize: number,
+): string {
+  if (!request || holder === undefined) return ''
+  if (holder.transaction === null) {
+    return isAdvisory && !holder.session.isDriver && poolSize > 1
+      ? ' Because db is a pool, pg_advisory_unlock can use another connection than the lock did. Use pg_advisory_xact_lock in db.transaction.'
+      : ''
+  }
+  const owner = connections.find(({ backend }) => backend.transaction === holder.transaction)
+  if (owner?.openingRequest !== request || owner.session.instance !== session.instance) return ''
+  const client = holder.session.isDriver ? "that transaction's client" : 'tx.query'
+  return ` That transaction belongs to the same request. To run the statement in it, use ${client}.`
 }
 
 const getKey = ({ file, line, message }: RunWarning): string => `${file} ${line} ${message}`

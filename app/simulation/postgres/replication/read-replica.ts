@@ -78,6 +78,7 @@ export class ReadReplica<J extends DatabaseJob> {
         host.executed(job)
       },
       changed: () => {},
+      committedPart: () => {},
       blocked: (job, wait) => host.blocked?.(job, wait),
       finishAfter: (costUs, job) => host.finishAfter(costUs, job),
       respond: (job) => host.respond(job),

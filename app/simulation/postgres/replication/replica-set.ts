@@ -47,6 +47,11 @@ export class ReplicaSet<J extends DatabaseJob> {
       job.result.rows = [{ position: this.log.endPosition }]
   }
 
+  /** Records rows that the primary has committed, but not at the end of a job. */
+  recordRows(nowUs: number): void {
+    if (this.log.addTransaction([], nowUs)) this.notifyReplicas(nowUs)
+  }
+
   /** Tells the replicas to fetch what the primary has committed until `committedUs`. */
   notifyReplicas(committedUs: number): void {
     for (const replica of this.replicas) replica.requestTransactions(committedUs)

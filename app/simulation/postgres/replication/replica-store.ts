@@ -1,4 +1,3 @@
-import { toDatabaseClockUs } from '../../../model/protocol/run-epoch.ts'
 import type { PreparedDatabase } from '../prepared-database.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
@@ -32,19 +31,14 @@ export class ReplicaStore {
   }
 
   /** Applies a transaction of the primary, and returns the number of rows that it changed. */
-  apply({ schemaChanges, rows, committedUs }: ReplicatedTransaction): number {
+  apply({ schemaChanges, rows }: ReplicatedTransaction): number {
     const queued = schemaChanges.length === 0 && this.#mayQueue ? this.#inserts.add(rows) : null
     if (queued !== null) return queued
     this.writeQueuedInserts()
     if (schemaChanges.length === 0) return this.#applyRows(rows)
     const remaining = new RowDelta()
     remaining.addAll(rows)
-    let count = 0
-    for (const { service, sql, params, laterTables } of schemaChanges) {
-      if (laterTables !== undefined) {
-        this.#connection.port.clock(toDatabaseClockUs(committedUs))
-        count += this.#applyEarlierRows(remaining, laterTables)
-      }
+    for (const { service, sql, params } of schemaChanges) {
       // This can fail for an object that only the primary has, such as a temporary table.
       const { rowChanges } = this.#connection.executeAs(service, sql, params)
       // CREATE TABLE AS has already filled the table.
@@ -52,7 +46,7 @@ export class ReplicaStore {
         if (!remaining.hasCopy(schema, table)) remaining.add(schema, table, row, -1)
     }
     this.#applier.forgetColumns()
-    return count + this.#applyRows(remaining)
+    return this.#applyRows(remaining)
   }
 
   /**
@@ -75,22 +69,6 @@ export class ReplicaStore {
     if (typeof outcome === 'number') return outcome
     this.applyProblem ??= `a change of the table ${table}: ${outcome.message}`
     return 0
-  }
-
-  /** Moves the rows that a materialized view must include from `remaining` to their tables. */
-  #applyEarlierRows(remaining: RowDelta, laterTables: readonly string[]): number {
-    let count = 0
-    this.#applier.forgetColumns()
-    for (const changes of remaining.listTables()) {
-      if (laterTables.includes(changes.table.toLowerCase())) continue
-      const outcome = this.#applier.apply(changes)
-      // The rows may need a later schema change.
-      if (typeof outcome !== 'number') continue
-      count += outcome
-      changes.counts.clear()
-      changes.isCopy = false
-    }
-    return count
   }
 
   #applyRows(delta: RowDelta): number {

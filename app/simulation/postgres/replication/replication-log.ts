@@ -1,4 +1,3 @@
-import { TableAccessAnalyzer } from '../races/table-access.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 import { classifyStatement } from '../sql/classify-statement.ts'
 import { splitSqlScript } from '../sql/tokenizer.ts'
@@ -11,8 +10,6 @@ export interface SchemaChange {
   readonly service: string
   readonly sql: string
   readonly params: EncodedSqlParams
-  /** If it fills a materialized view, the tables that its transaction writes only afterward. */
-  readonly laterTables?: readonly string[]
 }
 
 export interface ReplicatedTransaction {
@@ -59,7 +56,6 @@ export class ReplicationLog {
   /** The rows that the current job has committed. */
   #rows = new RowDelta()
   readonly #uncommitted = new WeakMap<DbTransaction, SchemaChange[]>()
-  readonly #analyzer = new TableAccessAnalyzer()
   readonly #warn: (job: DatabaseJob, message: string) => void
 
   constructor(warn: (job: DatabaseJob, message: string) => void) {
@@ -96,7 +92,11 @@ export class ReplicationLog {
 
   /** Records an executed job, after its rows. Returns whether it committed any change. */
   addJob(job: DatabaseJob, committedUs: number): boolean {
-    const schemaChanges = this.#collectSchemaChanges(job)
+    return this.addTransaction(this.#collectSchemaChanges(job), committedUs)
+  }
+
+  /** Appends the rows that were added since the last transaction. Returns whether it had a change. */
+  addTransaction(schemaChanges: readonly SchemaChange[], committedUs: number): boolean {
     const rows = this.#rows
     if (schemaChanges.length === 0 && rows.listTables().length === 0) return false
     this.#rows = new RowDelta()
@@ -108,29 +108,15 @@ export class ReplicationLog {
   /** Returns the schema changes that a job has committed. */
   #collectSchemaChanges(job: DatabaseJob): SchemaChange[] {
     const { control, transaction, error, hasCommitted } = job
-    if (control === 'migrate') this.#analyzer.define(job.sql)
     // A migration that was applied earlier commits nothing.
     if (error !== null || (control === 'migrate' && !hasCommitted)) return []
-    if (transaction === null) return this.#selectSchemaChanges(listStatements(job), job)
+    if (transaction === null) return listStatements(job).filter(isSchemaChange)
     const statements = this.#uncommitted.get(transaction) ?? []
-    if (control === 'commit') return this.#selectSchemaChanges(statements, job)
+    if (control === 'commit') return statements.filter(isSchemaChange)
     if (classifyStatement(job.sql).kind === 'rollbackTo' && statements.some(isSchemaChange))
       this.#warn(job, replicationWarnings.savepoint)
     statements.push(...listStatements(job))
     this.#uncommitted.set(transaction, statements)
     return []
-  }
-
-  #selectSchemaChanges(statements: readonly SchemaChange[], job: DatabaseJob): SchemaChange[] {
-    const listWrites = (from: number, to?: number): string[] =>
-      statements.slice(from, to).flatMap(({ sql }) => this.#analyzer.analyze(sql).writes)
-    return statements.flatMap((statement, i) => {
-      if (!isSchemaChange(statement)) return []
-      if (!/\b(?:refresh|create)\s+materialized\b/i.test(statement.sql)) return statement
-      const [earlier, later] = [listWrites(0, i), listWrites(i + 1)]
-      const laterTables = later.filter((table) => !earlier.includes(table))
-      if (laterTables.length < later.length) this.#warn(job, replicationWarnings.refresh)
-      return { ...statement, laterTables }
-    })
   }
 }

@@ -4,8 +4,6 @@ import { splitSqlScript } from '../sql/tokenizer.ts'
 import { replicationFunctionPattern } from './standby-sql.ts'
 
 export const replicationWarnings = {
-  refresh:
-    'This transaction writes a table both before and after it refreshes a materialized view. On a read replica, the view includes the later writes, but on a hot standby it does not. Refresh the view last.',
   savepoint:
     'A read replica repeats a schema change even if ROLLBACK TO SAVEPOINT has undone it, which a hot standby does not do. Change the schema in a separate transaction.',
   diskLoss:
@@ -34,10 +32,6 @@ const primaryRules: readonly Rule[] = [
   [
     new RegExp(String.raw`^(?:create|alter|prepare)\b.*${replicationFunctionPattern.source}`, 'is'),
     'In a stored definition, functions such as pg_current_wal_lsn() and pg_last_wal_replay_lsn() do not report the state of the simulated replicas. Call them directly in a query.',
-  ],
-  [
-    /^create\s+materialized\b.*\b(?:(?:now|random|clock_timestamp|gen_random_uuid)\s*\(|current_timestamp)/is,
-    'A read replica computes this materialized view itself, so its times and random values can differ from those of the primary. A hot standby has an exact copy. Store such values in a table.',
   ],
   [
     /^(?:create|alter\s+table\s+\S+\s+set)\s+unlogged\b/i,

@@ -8,16 +8,29 @@ interface TableColumns {
   /** All columns except generated ones. */
   readonly stored: readonly string[]
   readonly key: readonly string[]
+  readonly isView: boolean
 }
 
 const quoteLiteral = (text: string): string => `'${text.replaceAll("'", "''")}'`
 
 const buildColumnsSql = (table: string): string => `
 select coalesce(array_agg(quote_ident(attname)) filter (where attgenerated = ''), '{}') as stored,
-  coalesce(array_agg(quote_ident(attname)) filter (where attnum = any(conkey)), '{}') as key
+  coalesce(array_agg(quote_ident(attname)) filter (where attnum = any(conkey)), '{}') as key,
+  bool_or((select relkind = 'm' from pg_catalog.pg_class where oid = attrelid)) as "isView"
 from pg_catalog.pg_attribute
 left join pg_catalog.pg_constraint on conrelid = attrelid and contype = 'p'
 where attrelid = to_regclass(${quoteLiteral(table)}) and attnum > 0 and not attisdropped`
+
+/** No statement can write given rows to a materialized view, so it becomes a table for a moment. */
+function treatViewAsTable(name: string, statements: readonly string[]): string[] {
+  const update = (assignments: string): string =>
+    `update pg_catalog.pg_class set ${assignments} where oid = ${quoteLiteral(name)}::regclass`
+  return [
+    update("relkind = 'r', relhasrules = false, relispopulated = true"),
+    ...statements,
+    update("relkind = 'm', relhasrules = true"),
+  ]
+}
 
 /** Writes the rows that a primary has committed to a replica. */
 export class RowApplier {
@@ -49,7 +62,7 @@ export class RowApplier {
     addedRows: readonly string[],
   ): number | DatabaseErrorFields {
     const name = `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`
-    const { stored, key } = this.#getColumns(name)
+    const { stored, key, isView } = this.#getColumns(name)
     if (stored.length === 0) return createPgError('42P01', 'the table exists only on the primary')
     const removed = removedRows.map(quoteLiteral)
     const added = addedRows.map(quoteLiteral)
@@ -62,7 +75,10 @@ export class RowApplier {
       this.#run(`set local session_replication_role = replica;
         set local search_path = ${quoteSqlIdentifier(schema)}, public; ${statements.join(';')}`)
     // A copy has no cost, because most changes of columns rewrite no rows on a hot standby.
-    if (isCopy) return run(`delete from ${name}`, insert) ?? 0
+    if (isCopy) {
+      const copy = [`delete from ${name}`, insert]
+      return run(...(isView ? treatViewAsTable(name, copy) : copy)) ?? 0
+    }
     let error: DatabaseErrorFields | null
     if (key.length === 0 || removed.length === 0) {
       const deleteCopy = (row: string): string => `delete from ${name} where (tableoid, ctid) = (

@@ -3,7 +3,7 @@ import type { DatabaseJob } from '../session-types.ts'
 
 export const sqlWarningMessages = {
   migrationTimeout:
-    'A timeout that a migration sets does not apply to the connections of the service. Use SET LOCAL in each transaction that needs it.',
+    'A timeout that a migration sets does not apply to every connection of the service. Use SET LOCAL in each transaction that needs it.',
   notCanceled:
     'This statement ran longer than statement_timeout or transaction_timeout allows, and PostgreSQL would have canceled it. Orrery cannot cancel a migration or a statement that must run outside a transaction block.',
   maxConnections:

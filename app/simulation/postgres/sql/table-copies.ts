@@ -1,6 +1,6 @@
 /**
- * ALTER TABLE changes rows without firing triggers, and a replica that repeats it can compute other
- * values. The primary therefore reports all rows of a table whose columns have changed.
+ * ALTER TABLE and REFRESH MATERIALIZED VIEW change rows without firing triggers, and a replica that
+ * repeats them can compute other values. The primary therefore reports all rows of such a relation.
  */
 import type { RowChangeNotice } from '../wire/response-parser.ts'
 import { internalSchemaName } from './bootstrap-sql.ts'
@@ -17,22 +17,26 @@ const columnChangePattern =
 
 function findAlteredTable(sql: string): string | null {
   const [command, object, ...names] = listSqlNames(sql)
-  if (command !== 'alter' || object !== 'table') return null
-  if (names[0] === 'if') names.splice(0, 2)
-  if (names[0] === 'only') names.shift()
+  const fillsView = (command === 'create' || command === 'refresh') && object === 'materialized'
+  if (fillsView) names.shift()
+  else if (command !== 'alter' || object !== 'table') return null
+  if (names[0] === 'if') names.splice(0, names.indexOf('exists') + 1)
+  if (names[0] === 'only' || names[0] === 'concurrently') names.shift()
   const parts = names.splice(0, names[1] === '.' ? 3 : 1).filter((part) => part !== '.')
-  return columnChangePattern.test(names.join(' ')) ? parts.map(quoteSqlIdentifier).join('.') : null
+  const changesRows = fillsView || columnChangePattern.test(names.join(' '))
+  return changesRows ? parts.map(quoteSqlIdentifier).join('.') : null
 }
 
 /** Returns the query that reports the rows of the tables that a script alters, or null. */
 export function buildTableCopySql(script: string): string | null {
-  if (!/alter/i.test(script)) return null
+  if (!/alter|materialized/i.test(script)) return null
   const tables = splitSqlScript(script).flatMap(({ sql }) => findAlteredTable(sql) ?? [])
   if (tables.length === 0) return null
   const oids = tables.map((name) => `to_regclass('${name.replaceAll("'", "''")}')`)
   return `select nspname as "schema", relname as "table", ${internalSchemaName}.record_existing(t.oid)
     from pg_catalog.pg_class t join pg_catalog.pg_namespace s on s.oid = relnamespace
-    where t.oid in (${oids.join()}) and relkind in ('r', 'p') and relpersistence <> 't' and not relispartition`
+    where t.oid in (${oids.join()}) and relkind in ('r', 'p', 'm') and relispopulated
+      and relpersistence <> 't' and not relispartition`
 }
 
 /** Converts the result and the notices of that query. */

@@ -49,6 +49,8 @@ export interface WaitingReply {
   readonly processId: number
   /** The length of the response so far. The next reply of the backend starts with it again. */
   readonly length: number
+  /** The length of the part that precedes the last commit, such as one in a procedure. */
+  readonly committedLength: number
   /** `other` includes a wait for a safe snapshot, and VACUUM's wait for a page. */
   readonly cause: 'lock' | 'sleep' | 'other'
   /** When a timer of the backend expires, on the database's clock. It can be Infinity. */
@@ -60,6 +62,8 @@ export interface EndedReply {
   readonly state: 'ended'
   readonly processId: number
   readonly length: number
+  /** As in {@link WaitingReply}. */
+  readonly committedLength?: number
 }
 
 export type BackendReply = CompletedReply | WaitingReply | EndedReply
