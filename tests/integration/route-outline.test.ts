@@ -122,11 +122,11 @@ describe('an order in the shop', () => {
       Publishes stock.reserve to shop
       Publishes order.placed to shop
         const order = await insertOrder(tx, customerId, cart, reques
+      my-orders: Inserts a row into summaries
+        await pool.query(
       inventory: Inserts rows into inbox, stock_events, and outbox
       Publishes stock.reserved to shop
         await tx.query(
-      my-orders: Inserts a row into summaries
-        await pool.query(
       ordering: Inserts rows into inbox and outbox
       Changes status and version in orders
       Publishes payment.charge to shop
