@@ -1,7 +1,10 @@
 /** A live lab answers the messages of the extended query protocol as a real server does. */
+import { once } from 'node:events'
+import { createConnection } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { liveLimits } from '../../app/model/protocol/live-types.ts'
 import { encodeInteger, encodeMessage } from '../../workers/live/postgres-messages.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { withRealPostgres } from '../libraries/real-postgres.ts'
@@ -76,6 +79,87 @@ const scripts: Readonly<Record<string, Buffer[]>> = {
   ],
   'an empty query': [parse(''), bind(), describePortal, execute(), sync, query('')],
   'VACUUM in a pipeline': [...run('vacuum t'), ...insert(7), sync],
+  'a changed result type fails before the write': [
+    query('create table wide (id int)'),
+    ...[parse('insert into wide values (1) returning *', 'w'), sync],
+    ...[query('alter table wide add a text'), bind([], { name: 'w' }), execute(), sync],
+    ...[parse('alter table wide add b text', 'widen'), sync],
+    ...[parse('insert into wide values (2) returning *'), describeStatement(), sync],
+    ...[bind([], { name: 'widen' }), execute(), sync, bind(), execute(), sync],
+    query('select count(*) from wide'),
+  ],
+  'a cursor is a portal': [
+    query('begin; declare c cursor for select generate_series(1, 4)'),
+    ...[encodeMessage('D', 'Pc'), execute(1, 'c'), sync, query('fetch 1 from c')],
+    ...[encodeMessage('C', 'Pc'), sync, query('fetch 1 from c'), query('rollback')],
+  ],
+  'a portal is a cursor': [
+    ...[query('begin'), parse('select generate_series(1, 4)'), bind([], { portal: 'p' }), sync],
+    ...[query('move 1 in p'), execute(1, 'p'), bind([], { portal: 'p' }), sync, query('rollback')],
+  ],
+  'a cursor with hold': [
+    query('declare h cursor with hold for select generate_series(1, 3)'),
+    ...[execute(2, 'h'), sync, encodeMessage('C', 'Ph'), execute(1, 'h'), sync],
+  ],
+  'rows without columns': [
+    ...[parse('select from t for update'), describeStatement(), bind(), describePortal, execute()],
+    ...[sync, query('select from t where false')],
+  ],
+  'a portal computes only the fetched rows': [
+    query('create sequence s'),
+    ...[parse("select nextval('s'), 1 / (9 - n) from generate_series(1, 9) n"), bind()],
+    ...[execute(1), flush, execute(2), sync, query('select last_value from s')],
+  ],
+  'the unnamed portal lasts until it is replaced': [
+    ...[query('begin'), parse('select id from t order by id'), bind(), execute(1), sync],
+    ...[execute(1), sync, query('alter table t add note text'), execute(1), sync, query('end')],
+  ],
+  'a portal ends with its transaction': [
+    ...[query('begin'), parse('select generate_series(1, 4)'), bind([], { portal: 'p' })],
+    ...[execute(1, 'p'), sync, query('select 1 / 0'), execute(1, 'p'), sync, query('rollback')],
+    ...[...run('begin'), parse('select generate_series(1, 4)'), bind([], { portal: 'p' })],
+    ...[execute(1, 'p'), ...run('commit'), execute(1, 'p'), sync],
+  ],
+  'a portal has the snapshot of its Bind': [
+    ...[parse('select count(*) from t'), bind([], { portal: 'p' }), ...insert(20)],
+    ...[execute(0, 'p'), sync],
+  ],
+  'a write runs once': [
+    ...[parse('insert into t values (21), (22) returning id'), bind(), execute(1), execute(5)],
+    ...[sync, ...insert(23), execute(), sync, listRows],
+  ],
+  'each error belongs to its message': [
+    ...[parse('select * from missing'), bind(), sync, bind(), sync],
+    ...[parse('select $1::int'), bind(['x']), sync, bind(), describePortal, execute(), sync],
+    ...[parse('select 1 / (3 - n) from generate_series(1, 3) n'), bind(), describePortal],
+    ...[execute(), sync, parse('selec'), bind(), execute(), sync],
+  ],
+  'a failed script returns its earlier results': [
+    query('select 1; select 1 / (2 - n) from generate_series(1, 2) n; select 3'),
+    query('select 1; savepoint s'),
+  ],
+  'a deferred constraint': [
+    query('create table d (id int unique deferrable initially deferred)'),
+    query('select 1; insert into d values (1), (1) returning id'),
+    ...[...run('insert into d values (1), (1)'), sync, query('select count(*) from d')],
+  ],
+  'a procedure commits before a flush': [
+    query(
+      'create procedure p(n int) language plpgsql as $$ begin insert into t values (n); commit; end $$',
+    ),
+    ...[...run('call p(30)'), flush, sync, parse('call p(31)'), bind(), flush, execute(), sync],
+    ...[...insert(32), ...run('call p(33)'), sync, listRows],
+  ],
+  'a pipeline is not a transaction block': [
+    ...[...run('lock t'), flush, sync, ...insert(34), ...run('savepoint s'), sync, listRows],
+  ],
+  'SQL shares the prepared statements': [
+    ...[query('prepare q (int) as select $1 + 1'), describeStatement('q')],
+    ...[bind(['1'], { name: 'q' }), describePortal, execute(), sync],
+    ...[parse('select 5', 'r'), sync, query('execute r'), parse('select 6', 'q'), sync],
+    ...[parse('begin', 'Start'), sync, query('select 1; deallocate "Start"')],
+    ...[bind([], { name: 'Start' }), execute(), sync],
+  ],
   'a changed setting': [query("set timezone = 'Asia/Tokyo'"), query('commit')],
 }
 
@@ -86,18 +170,21 @@ async function connect(config: pg.ClientConfig): Promise<pg.Client> {
   return client
 }
 
-/** Omits what differs between servers: the IDs of tables, and the origin of an error. */
+/** Omits what differs between servers: the IDs of tables, and the origin of most errors. */
 function formatResponse(type: string, body: Buffer): string {
   if (type === 'E' || type === 'N')
     return `${type} ${body
       .toString()
-      .match(/(?<=\0)[CM][^\0]*/g)
+      .match(/(?<=\0)(?:[CM]|RRevalidate)[^\0]*/g)
       ?.join(' ')}`
   const text = body.toString('latin1')
   return `${type} ${JSON.stringify(type === 'T' ? text.replace(/(\w\0).{6}(.{12})/gs, '$1$2') : text)}`
 }
 
-async function transcribe(config: pg.ClientConfig): Promise<Record<string, string[]>> {
+async function transcribe(
+  config: pg.ClientConfig,
+  selected = scripts,
+): Promise<Record<string, string[]>> {
   const { stream } = (await connect(config)).connection
   stream.removeAllListeners('data')
   const responses: string[] = []
@@ -111,7 +198,7 @@ async function transcribe(config: pg.ClientConfig): Promise<Record<string, strin
     }
   })
   const transcripts: Record<string, string[]> = {}
-  for (const [name, messages] of Object.entries(scripts)) {
+  for (const [name, messages] of Object.entries(selected)) {
     stream.write(Buffer.concat(messages))
     const count = messages.filter((message) => /[QS]/.test(message.toString('latin1', 0, 1))).length
     await expect
@@ -152,6 +239,46 @@ describe('a live lab', { timeout: 120_000 }, () => {
       await lab.stop()
     },
   )
+
+  test('refuses a statement after a procedure that commits in its pipeline', async () => {
+    const lab = await serveLab('transactional-outbox')
+    const messages = [...run('do $$ begin commit; end $$'), ...run('select 1'), sync]
+    const { refused } = await transcribe(
+      { connectionString: lab.postgres.order },
+      { refused: messages },
+    )
+    expect(refused).toContain('C "DO\\u0000"')
+    expect(refused!.slice(-2)).toEqual([
+      expect.stringMatching(/^E C0A000 .* Send Sync after it/),
+      'Z "I"',
+    ])
+  })
+
+  test('tells a client that there are too many connections', async () => {
+    const lab = await serveLab('transactional-outbox')
+    const config = { connectionString: lab.postgres.order }
+    const { hostname, port } = new URL(lab.postgres.order!)
+    for (let count = 0; count < liveLimits.connections; count++) {
+      const socket = createConnection(Number(port), hostname).on('error', () => {})
+      onTestFinished(() => void socket.destroy())
+      await once(socket, 'connect')
+    }
+    const message = expect.stringContaining('accepts 100 at a time')
+    await expect(connect(config)).rejects.toMatchObject({ code: '53300', message })
+  })
+
+  test('rolls back the transaction of a client that leaves during a statement', async () => {
+    const lab = await serveLab('transactional-outbox')
+    const config = { connectionString: lab.postgres.order }
+    const [gone, other] = [await connect(config), await connect(config)]
+    await gone.query("begin; insert into orders values ('a', 'lens', 1)")
+    gone.query('select pg_sleep(2)').catch(() => {})
+    await lab.waitFor(/pg_sleep/)
+    gone.connection.stream.destroy()
+    expect((await other.query("select from orders where id = 'a'")).rowCount).toBe(0)
+    expect((await other.query("insert into orders values ('a', 'lens', 2)")).rowCount).toBe(1)
+    await lab.stop()
+  })
 
   test('serves node-postgres', async () => {
     const lab = await serveLab('transactional-outbox')

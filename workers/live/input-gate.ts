@@ -16,6 +16,8 @@ import { InputBudget, type Refusal, totalRefusal } from './input-budget.ts'
 
 /** The lab process adds the time to an input. */
 const timeCharacters = 20
+const tooManyConnectionsCode = '53300'
+export const connectionRefusal = `A connection was refused, because a live run accepts ${liveLimits.connections} at a time. Close some of them.`
 
 export interface GatePorts {
   send(input: UntimedInput, client?: number): void
@@ -50,6 +52,8 @@ export class InputGate {
   readonly #budget: InputBudget
   readonly #receivers = new Map<number, (message: never) => void>()
   readonly #notices = new Set<string>()
+  /** The sockets beyond the limit on connections. */
+  readonly excessSockets = new WeakSet<Socket>()
 
   /** A gate shares the limits of its parent. */
   constructor(password: string, ports: GatePorts, credentials: CredentialLog, parent?: InputGate) {
@@ -116,6 +120,10 @@ export class InputGate {
     listener: ConnectionListener<Message>,
     options = '',
   ): GateConnection {
+    if (this.excessSockets.has(socket)) {
+      listener.onEnd(connectionRefusal, tooManyConnectionsCode)
+      return { write() {}, cancel() {} }
+    }
     const connection = this.#budget.createClientId()
     const close = (): void => {
       if (this.#receivers.delete(connection)) this.#ports.send({ kind: 'close', connection })

@@ -1,6 +1,7 @@
 /** Owns the ports and the sockets of a live run. All of them are on the loopback interface. */
 
 import { once } from 'node:events'
+import { Server as HttpServer } from 'node:http'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import {
   type LiveAddresses,
@@ -10,7 +11,7 @@ import {
 import { serveAmqp } from './amqp-listener.ts'
 import { acceptGrpc } from './grpc-listener.ts'
 import { createHttpListener } from './http-listener.ts'
-import type { InputGate } from './input-gate.ts'
+import { connectionRefusal, type InputGate } from './input-gate.ts'
 import { type LiveSettings, LiveStartError } from './live-settings.ts'
 import { createPostgresListener } from './postgres-listener.ts'
 import { serveRedis } from './redis-listener.ts'
@@ -92,7 +93,7 @@ export class LiveListeners {
   async #listen(name: string, server: Server): Promise<string> {
     const { firstPort, ports } = this.#choice
     const next = Math.max((firstPort ?? defaultFirstPort) - 1, ...ports.values()) + 1
-    this.#servers.push(server.on('connection', (socket) => this.#accept(socket)))
+    this.#servers.push(server.on('connection', (socket) => this.#accept(socket, server)))
     for (let port = ports.get(name) ?? (firstPort === 0 ? 0 : next); !server.listening; port++) {
       try {
         await once(server.listen(port, host), 'listening')
@@ -110,15 +111,16 @@ export class LiveListeners {
     return `${host}:${ports.get(name)}`
   }
 
-  #accept(socket: Socket): void {
+  #accept(socket: Socket, server: Server): void {
     this.#sockets.add(socket.setNoDelay())
     // An error also closes the socket.
     socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket))
     if (this.#sockets.size <= liveLimits.connections) return
-    this.#gate.notify(
-      `A connection was refused, because a live run accepts ${liveLimits.connections} at a time. Close some of them.`,
-    )
-    socket.destroy()
+    this.#gate.notify(connectionRefusal)
+    // The other protocols report the reason to a client that has logged in.
+    if (server instanceof HttpServer || this.#sockets.size > 2 * liveLimits.connections)
+      socket.destroy()
+    else this.#gate.excessSockets.add(socket)
   }
 
   /** It waits for no client. */

@@ -129,8 +129,9 @@ class PostgresClient {
 
   /** If the connection is lost, this stays suspended and is collected with the socket. */
   async #serve(): Promise<void> {
-    const { error } = await this.#awaitResponse()
+    const { error, asynchronousMessages } = await this.#awaitResponse()
     if (error !== null) return this.fail(error.code, error.message)
+    for (const message of asynchronousMessages) this.#write(encodeAsynchronousMessage(message))
     const { clients, databases } = this.#state
     const key = Buffer.concat([
       encodeInteger(randomInt(2 ** 31)),
@@ -142,6 +143,7 @@ class PostgresClient {
     this.#write(encodeReady('I'))
     const session = new PostgresSession({
       peek: (index) => this.#peek(index),
+      take: () => void this.#requests.shift(),
       write: (bytes) => this.#write(bytes),
       ask: (data) => {
         const response = this.#awaitResponse()
@@ -187,8 +189,6 @@ class PostgresClient {
       const { processId, channel, payload } = message.notification
       this.#write(encodeMessage('A', encodeInteger(processId), channel, payload))
     } else {
-      for (const other of message.asynchronousMessages)
-        this.#write(encodeAsynchronousMessage(other))
       const onResponse = this.#onResponse
       this.#onResponse = undefined
       onResponse?.(message)

@@ -33,9 +33,14 @@ const errorFields = {
   t: 'table',
   c: 'column',
   n: 'constraint',
+  W: 'where',
+  F: 'file',
+  L: 'line',
+  R: 'routine',
 } as const
 
-function encodeFieldList(type: string, error: DatabaseErrorFields): Buffer {
+function encodeFieldList(type: string, { origin, ...others }: DatabaseErrorFields): Buffer {
+  const error = { ...others, ...origin }
   const fields = Object.entries(errorFields).flatMap(([letter, name]) =>
     error[name] === undefined ? [] : letter + error[name],
   )
@@ -55,10 +60,12 @@ export const encodeReady = (status: string): Buffer => encodeMessage('Z', Buffer
 export const getFormatCode = (formats: readonly number[], index: number): number =>
   formats[formats.length === 1 ? 0 : index] ?? 0
 
-export function encodeRowDescription(
-  fields: readonly DriverField[],
-  formats: readonly number[] = [],
+/** `formats` replaces the formats of the fields. */
+export function encodeDescription(
+  { fields, progress }: DriverResult,
+  formats: readonly number[] = fields.map(({ format }) => Number(format === 'binary')),
 ): Buffer {
+  if (!progress?.returnsRows) return encodeMessage('n')
   const columns = fields.flatMap((field, index) => [
     field.name,
     encodeInteger(field.tableID),
@@ -71,7 +78,7 @@ export function encodeRowDescription(
   return encodeMessage('T', encodeInteger(fields.length, 2), ...columns)
 }
 
-export function encodeRow(fields: readonly DriverField[], row: readonly (string | null)[]): Buffer {
+function encodeRow(fields: readonly DriverField[], row: readonly (string | null)[]): Buffer {
   const cells = row.flatMap((cell, index) => {
     if (cell === null) return encodeInteger(-1)
     const isBinary = fields[index]!.format === 'binary'
@@ -81,14 +88,11 @@ export function encodeRow(fields: readonly DriverField[], row: readonly (string 
   return encodeMessage('D', encodeInteger(row.length, 2), ...cells)
 }
 
-/** A query without a statement has no tag. */
-export const encodeCompletion = (tag: string): Buffer =>
-  tag === '' ? encodeMessage('I') : encodeMessage('C', tag)
+export const encodeRows = ({ fields, rows }: DriverResult): Buffer =>
+  Buffer.concat(rows.map((row) => encodeRow(fields, row)))
 
-/** Writes the result of one statement of a simple query. */
-export const encodeResult = ({ tag, fields, rows }: DriverResult): Buffer =>
-  Buffer.concat([
-    ...(fields.length + rows.length > 0 ? [encodeRowDescription(fields)] : []),
-    ...rows.map((row) => encodeRow(fields, row)),
-    encodeCompletion(tag),
-  ])
+export function encodeCompletion({ tag, progress }: DriverResult): Buffer {
+  if (progress?.isSuspended) return encodeMessage('s')
+  // A query without a statement has no tag.
+  return tag === '' ? encodeMessage('I') : encodeMessage('C', tag)
+}

@@ -157,9 +157,25 @@ const connection = { atMs: ms, connection: nth }
 const sentText = z.optional(z.string())
 const binaryParamSchema = z.strictObject({ bytea: z.string().regex(/^\\x(?:[0-9a-f]{2})*$/) })
 const extendedQuerySchema = z.strictObject({
+  action: z.optional(
+    z.enum([
+      'prepare',
+      'bind',
+      'execute',
+      'fetch',
+      'describeStatement',
+      'describePortal',
+      'closeStatement',
+      'closePortal',
+    ]),
+  ),
+  statement: sentText,
+  portal: sentText,
   types: z.array(z.uint32()),
   params: z.optional(z.array(z.union([z.string(), z.null(), binaryParamSchema]))),
   resultFormats: z.optional(z.array(z.int().min(0).max(1))),
+  columnTypes: z.optional(z.array(z.uint32())),
+  maxRows: z.optional(z.int32().min(1)),
 })
 const ofProcess = { atMs: ms, process: nth }
 const programMessage = {

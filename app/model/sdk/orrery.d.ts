@@ -1258,12 +1258,27 @@ export interface LiveRecording {
 
 /** What PostgreSQL's extended query protocol adds to a statement. */
 export interface ExtendedQuery {
+  /**
+   * The default is `execute` if there are parameters, and otherwise `prepare`. `execute` binds and
+   * runs a statement, and `fetch` runs a portal that is already bound.
+   */
+  action?:
+    | ('prepare' | 'bind' | 'execute' | 'fetch')
+    | `${'describe' | 'close'}${'Statement' | 'Portal'}`
+    | undefined
+  /** The name of the prepared statement. An unnamed one is parsed each time that it is bound. */
+  statement?: string | undefined
+  portal?: string | undefined
   /** The OIDs of the parameters' types. */
   types: number[]
-  /** Without parameters, the statement is only described. `bytea` holds a binary one. */
+  /** `bytea` holds a binary parameter. */
   params?: (string | { bytea: string } | null)[] | undefined
   /** The format codes of the columns. */
   resultFormats?: number[] | undefined
+  /** The types that the columns of an unnamed statement had when it was first parsed. */
+  columnTypes?: number[] | undefined
+  /** The portal is suspended after this number of rows. */
+  maxRows?: number | undefined
 }
 
 /** The service that an outside program replaces. */

@@ -1,4 +1,5 @@
 /** The work that accompanies a statement of a `pg` client. It has no events and no cost. */
+import type { ExtendedQuery } from '../../model/sdk/orrery.d.ts'
 import type { LoginSettings } from './wire/cluster-interface.ts'
 import { type DatabaseErrorFields, PgTransactionStatus } from './wire/response-parser.ts'
 
@@ -11,20 +12,13 @@ export interface DriverOptions {
   readonly rejection?: DatabaseErrorFields | undefined
   /** The name under which the session prepares the statement, once. */
   readonly name?: string | undefined
-  readonly encoding?: StatementEncoding | undefined
-  /** A statement that is only parsed, to learn the types of its parameters and columns. */
-  readonly describe?: { readonly sql: string; readonly types: readonly number[] } | undefined
+  /** What an outside client asks for in the extended query protocol. */
+  readonly extended?: ExtendedQuery | undefined
+  /** The text of a statement whose `extended` request executes nothing. */
+  readonly describe?: string | undefined
 }
 
-/** What an outside client has chosen for a statement in the extended query protocol. */
-export interface StatementEncoding {
-  /** The types of the parameters. PostgreSQL infers those that are 0 or missing. */
-  readonly types: readonly number[]
-  /** The format codes of the columns, as in a Bind message. */
-  readonly resultFormats: readonly number[]
-}
-
-/** The name under which the trace records the description of a statement. */
+/** The name under which the trace records a request that executes nothing. */
 export const describeStatementName = 'describe'
 
 export const canceledStatementError: DatabaseErrorFields = {

@@ -9,6 +9,7 @@ import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type {
   AsynchronousMessage,
   DatabaseErrorFields,
+  DriverResult,
   PgNotification,
   QueryResult,
   RowChangeNotice,
@@ -31,6 +32,8 @@ export class DbSession {
   replica: string | undefined
   /** The messages that the client has not taken yet, or null if it does not want them. */
   asynchronousMessages: AsynchronousMessage[] | null = null
+  /** Likewise, the results of its statements, including what a failed one had returned. */
+  startedResults: DriverResult[] | null = null
 
   constructor(service: string, instance: string, isDriver = false) {
     this.service = service

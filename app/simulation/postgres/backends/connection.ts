@@ -1,3 +1,4 @@
+import type { ExtendedQuery } from '../../../model/sdk/orrery.d.ts'
 import { abortTransactionSql, type DriverCommand, type DriverOptions } from '../driver-options.ts'
 import type { DbTransaction } from '../session-types.ts'
 import {
@@ -25,6 +26,12 @@ import type {
   WaitingReply,
 } from '../wire/cluster-interface.ts'
 import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
+import {
+  changedResultTypeError,
+  hidePortalAlias,
+  unnamedPortalAlias,
+  writeExtendedQuery,
+} from '../wire/extended-query.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
 import {
   createEmptyPgDescription,
@@ -111,7 +118,7 @@ export class BackendConnection {
     sql: string,
     params: EncodedSqlParams,
     driver: DriverResult | null = null,
-    { name = '', encoding }: DriverOptions = {},
+    { name = '', extended }: DriverOptions = {},
   ): PausableWork<SqlStatementInfo | null> {
     const { response } = this
     const statement = classifyStatement(sql)
@@ -126,15 +133,21 @@ export class BackendConnection {
     const needsTypes = params.some((param) => param instanceof AmbiguousJsonParam)
     const types = needsTypes ? yield* this.describe(sql) : []
     if (needsTypes && response.error !== null) return statement
-    const wire = this.#wire
-    if (!this.preparedNames.has(name)) wire.parse(name, sql, encoding?.types)
-    wire.bind(name, params, types, encoding?.resultFormats)
-    wire.describePortal()
-    wire.execute()
-    wire.sync()
-    this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver))
-    if (name !== '' && response.hasParsed) this.preparedNames.add(name)
-    response.error = explainSqlParameterCountMismatch(response.error, params.length)
+    if (extended !== undefined)
+      this.statementReply = yield* this.sendExtended(sql, params, extended, driver!)
+    else {
+      const wire = this.#wire
+      // A simple query replaces the unnamed portal of an outside client.
+      if (driver?.progress !== undefined) wire.closePortal(unnamedPortalAlias)
+      if (!this.preparedNames.has(name)) wire.parse(name, sql)
+      wire.bind(name, params, types)
+      wire.describePortal()
+      wire.execute()
+      wire.sync()
+      this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver))
+      if (name !== '' && response.hasParsed) this.preparedNames.add(name)
+      response.error = explainSqlParameterCountMismatch(response.error, params.length)
+    }
     if (statement.isPlan) {
       response.rows = removeHistoryTriggersFromPlan(response.rows)
       countPlanReadsAsHits(response.rows)
@@ -143,6 +156,32 @@ export class BackendConnection {
     if (response.error === null && statement.kind === 'schema')
       yield* this.queryInternal(installRowHistoryTriggersSql)
     return statement
+  }
+
+  /** Sends the request of an outside client. `driver` receives the response. */
+  *sendExtended(
+    sql: string,
+    params: EncodedSqlParams,
+    query: ExtendedQuery,
+    driver: DriverResult,
+  ): PausableWork<CompletedReply | null> {
+    const { response } = this
+    if (query.columnTypes !== undefined) {
+      const current: DriverResult = { tag: '', fields: [], rows: [] }
+      yield* this.describe(sql, query.types, current)
+      if (response.error !== null) return null
+      if (current.fields.map(({ dataTypeID }) => dataTypeID).join() !== query.columnTypes.join()) {
+        if (!this.isIdle) yield* this.abort()
+        response.setError(changedResultTypeError)
+        return null
+      }
+    }
+    const description = createEmptyPgDescription(driver)
+    writeExtendedQuery(this.#wire, sql, params, query)
+    const reply = yield* this.#exchange(description)
+    if (query.params === undefined) driver.parameterTypes = description.types
+    if (response.error !== null && reply !== null) response.error = hidePortalAlias(response.error)
+    return reply
   }
 
   /** Adds the rows of the tables that a successful script has altered to the last response. */

@@ -1,3 +1,4 @@
+import type { ExtendedQuery } from '../../../model/sdk/orrery.d.ts'
 import { type DriverOptions, markParseError, screenDriverStatement } from '../driver-options.ts'
 import {
   type CommittedRowChange,
@@ -179,7 +180,7 @@ export class JobExecutor {
       return []
     }
     if (options.describe !== undefined) {
-      yield* this.#describe(job, options.describe)
+      yield* this.#describe(job, options.describe, options.extended!)
       return []
     }
     const changes = yield* this.#execute(job)
@@ -188,13 +189,10 @@ export class JobExecutor {
     return changes
   }
 
-  *#describe(
-    job: DatabaseJob,
-    { sql, types }: NonNullable<DriverOptions['describe']>,
-  ): PausableWork<void> {
+  *#describe(job: DatabaseJob, sql: string, query: ExtendedQuery): PausableWork<void> {
     const driver = createDriverResult(job.session)!
     job.costUs = getBaseCostUs(job, this.#context.costs)
-    driver.parameterTypes = yield* this.#connection.describe(sql, types, driver)
+    yield* this.#connection.sendExtended(sql, job.params ?? [], query, driver)
     this.#copyResponse(job)
     if (job.result !== null) job.result.driver = driver
   }
@@ -387,7 +385,9 @@ export class JobExecutor {
   #copyResponse(job: DatabaseJob): void {
     const { response } = this.#connection
     const { costs, owners } = this.#context
-    job.error = response.error && addPgErrorHint(response.error, job.session.service, owners)
+    const { service, startedResults } = job.session
+    job.error =
+      response.error && addPgErrorHint(response.error, service, owners, startedResults !== null)
     job.session.asynchronousMessages?.push(...response.asynchronousMessages)
     if (response.rowChanges.length > 0) job.writtenRows = response.rowChanges
     job.costUs += this.#context.getWaitedUs() + getWriteCostUs(response.rowChanges, costs)

@@ -14,16 +14,16 @@ export function addPgErrorHint(
   error: DatabaseErrorFields,
   service: string,
   owners: ReadonlyMap<string, string>,
+  isOutsideClient = false,
 ): DatabaseErrorFields {
-  if (error.message === severalStatements) {
+  if (error.message === severalStatements && !isOutsideClient) {
     const message =
       'db.query accepts only one statement: send each statement separately, or use db.migrate'
     return { ...error, message }
   }
   const hint =
     getPgExtensionHint(error.message) ??
-    getCursorHint(error.message) ??
-    getVacuumHint(error.message) ??
+    (isOutsideClient ? null : getVacuumHint(error.message)) ??
     getInvisibleCharacterHint(error)
   if (hint !== null) return { ...error, message: `${error.message}: ${hint}` }
   const target = findTableOwner(error, owners)
@@ -33,15 +33,6 @@ export function addPgErrorHint(
   const message = `${error.message}: ${subject} to service ${owner}: call one of its methods instead`
   return { ...error, message }
 }
-
-/**
- * A cursor is the only session state that cannot be saved while another session uses the
- * connection.
- */
-const getCursorHint = (message: string): string | null =>
-  /^cursor ".*" does not exist$/.test(message)
-    ? 'Orrery closes a WITH HOLD cursor when another instance uses the database'
-    : null
 
 const getVacuumHint = (message: string): string | null =>
   message === 'VACUUM cannot run inside a transaction block'

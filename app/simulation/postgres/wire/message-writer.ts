@@ -7,15 +7,18 @@ import type { PostgresTransport } from './transport-interface.ts'
 /** The type byte of each protocol message. */
 export const pgMessageTypes = {
   bind: 66,
+  close: 67,
   describe: 68,
   execute: 69,
   parse: 80,
   query: 81,
   sync: 83,
-  // Backend messages. `D` and `E` have different meanings in this direction.
+  // Backend messages. `C`, `D`, and `E` have different meanings in this direction.
+  bindComplete: 50,
   commandComplete: 67,
   dataRow: 68,
   error: 69,
+  noData: 110,
   notice: 78,
   notification: 65,
   parameterStatus: 83,
@@ -68,32 +71,32 @@ export class PgMessageWriter {
 
   /** Requests the parameter and column types of a named statement. */
   describe(name: string): void {
-    this.#begin(pgMessageTypes.describe, name.length)
-    this.#byte(statementByte)
-    this.#text(name)
-    this.#end()
+    this.#refer(pgMessageTypes.describe, statementByte, name)
   }
 
-  /** Requests the column types of the unnamed portal. */
-  describePortal(): void {
-    this.#begin(pgMessageTypes.describe, 0)
-    this.#byte(portalByte)
-    this.#text('')
-    this.#end()
+  /** Requests the column types of a portal. */
+  describePortal(portal = ''): void {
+    this.#refer(pgMessageTypes.describe, portalByte, portal)
   }
 
-  /**
-   * Binds parameters to a named statement, creating the unnamed portal. Without `resultFormats`,
-   * all columns are text.
-   */
+  closeStatement(name: string): void {
+    this.#refer(pgMessageTypes.close, statementByte, name)
+  }
+
+  closePortal(portal: string): void {
+    this.#refer(pgMessageTypes.close, portalByte, portal)
+  }
+
+  /** Creates a portal from a statement. Without `resultFormats`, all columns are text. */
   bind(
     name: string,
     params: EncodedSqlParams,
     types: readonly number[],
     resultFormats: readonly number[] = noTypes,
+    portal = '',
   ): void {
-    this.#begin(pgMessageTypes.bind, 3 * name.length + 6 * params.length)
-    this.#text('')
+    this.#begin(pgMessageTypes.bind, 3 * (portal.length + name.length) + 6 * params.length)
+    this.#text(portal)
     this.#text(name)
     // Without format codes, all parameters are text.
     const hasFormats = params.some(isBinaryParam)
@@ -107,10 +110,10 @@ export class PgMessageWriter {
     this.#end()
   }
 
-  /** Executes the unnamed portal and fetches at most `rows` rows, or all rows for 0. */
-  execute(rows = 0): void {
-    this.#begin(pgMessageTypes.execute, 0)
-    this.#text('')
+  /** Executes a portal and fetches at most `rows` rows, or all rows for 0. */
+  execute(rows = 0, portal = ''): void {
+    this.#begin(pgMessageTypes.execute, 3 * portal.length)
+    this.#text(portal)
     this.#int32(rows)
     this.#end()
   }
@@ -127,6 +130,13 @@ export class PgMessageWriter {
   query(sql: string): void {
     this.#begin(pgMessageTypes.query, 3 * sql.length)
     this.#text(sql)
+    this.#end()
+  }
+
+  #refer(kind: number, target: number, name: string): void {
+    this.#begin(kind, 3 * name.length)
+    this.#byte(target)
+    this.#text(name)
     this.#end()
   }
 

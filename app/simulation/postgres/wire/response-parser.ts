@@ -71,6 +71,17 @@ export interface DriverResult {
   rows: (string | null)[][]
   /** Present if the statement was only described. */
   parameterTypes?: readonly number[]
+  /** Present only for an outside client. */
+  progress?: StatementProgress
+}
+
+/** The responses that a statement has received, even if it then failed. */
+export interface StatementProgress {
+  isParsed?: boolean
+  isBound?: boolean
+  /** Absent until the statement is described. It can return rows that have no columns. */
+  returnsRows?: boolean
+  isSuspended?: boolean
 }
 
 /** A message that PostgreSQL adds to a response: a notice, or the new value of a setting. */
@@ -79,8 +90,18 @@ export type AsynchronousMessage =
   | { readonly setting: string; readonly value: string }
 
 /** Creates the result that a statement in this session fills in, if the session needs one. */
-export const createDriverResult = (session: { isDriver: boolean }): DriverResult | null =>
-  session.isDriver ? { tag: '', fields: [], rows: [] } : null
+export function createDriverResult(session: {
+  readonly isDriver: boolean
+  readonly startedResults?: DriverResult[] | null
+}): DriverResult | null {
+  if (!session.isDriver) return null
+  const result: DriverResult = { tag: '', fields: [], rows: [] }
+  if (session.startedResults) {
+    result.progress = {}
+    session.startedResults.push(result)
+  }
+  return result
+}
 
 /**
  * A row change reported by a trigger. `code` is the kind of change, and `row` is the row's text
@@ -161,11 +182,13 @@ export class PgResponseParser {
   ): void {
     const port = this.#port
     const bytes = port.responseBuffer
+    const progress = description.driver?.progress
     this.#clear(null)
     let offset = 0
     while (offset < length) {
       const end = offset + 1 + int32(bytes, offset + 1)
       const body = offset + 5
+      if (progress !== undefined) recordProgress(progress, bytes[offset]!)
       switch (bytes[offset]) {
         case pgMessageTypes.dataRow:
           this.rows.push(this.#readRow(body, description, times))
@@ -307,6 +330,14 @@ export class PgResponseParser {
       this.#addAsynchronousMessage({ notice: toError(fields) })
     }
   }
+}
+
+function recordProgress(progress: StatementProgress, type: number): void {
+  if (type === pgMessageTypes.parseComplete) progress.isParsed = true
+  else if (type === pgMessageTypes.bindComplete) progress.isBound = true
+  else if (type === pgMessageTypes.rowDescription) progress.returnsRows = true
+  else if (type === pgMessageTypes.noData) progress.returnsRows = false
+  else if (type === pgMessageTypes.suspended) progress.isSuspended = true
 }
 
 /** The optional error fields by their protocol code. */

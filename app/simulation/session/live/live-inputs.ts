@@ -411,9 +411,8 @@ export class LiveInputs {
   }
 }
 
-/**
- * The ID of a table changes if an edit creates another one before it, and the recordings of release
- * 0.8.0 have no notices.
- */
+/** The ID of a table changes if an edit creates another before it. Older runs lack the others. */
+const uncomparedFields = ['tableID', 'asynchronousMessages', 'progress', 'partialResult']
+
 const omitUncomparedFields = (key: string, value: unknown): unknown =>
-  key === 'tableID' || key === 'asynchronousMessages' ? undefined : value
+  uncomparedFields.includes(key) ? undefined : value

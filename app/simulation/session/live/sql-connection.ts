@@ -11,6 +11,7 @@ import type { SessionListener } from '../../postgres/pg-module-backend.ts'
 import { classifyStatement } from '../../postgres/sql/classify-statement.ts'
 import { decodeBinaryValue, parseBytea } from '../../postgres/wire/binary-values.ts'
 import { isBinaryParam } from '../../postgres/wire/encode-params.ts'
+import { getExtendedAction } from '../../postgres/wire/extended-query.ts'
 import {
   type AsynchronousMessage,
   createPgError,
@@ -31,7 +32,10 @@ import { createProgramCrashPoints } from './program-crash-points.ts'
 /** The response to a query, or to the opening of a connection. */
 export interface SqlResponse {
   readonly error: DatabaseErrorFields | null
+  /** The results of the statements that have succeeded. */
   readonly results: DriverResult[]
+  /** What the failed statement had returned before its error. */
+  readonly partialResult?: DriverResult | undefined
   /** The transaction status of ReadyForQuery. */
   readonly status: string
   readonly asynchronousMessages: readonly AsynchronousMessage[]
@@ -56,7 +60,7 @@ function formatRows({ fields, rows }: DriverResult): string {
 }
 
 function bindQuery(query: DriverQuery, extended: ExtendedQuery): DriverQuery {
-  const { types, params = [], resultFormats = [] } = extended
+  const { types, params = [] } = extended
   const shown = params.map((param, index) =>
     isBinaryParam(param) ? showBinaryValue(param.bytea, types[index]) : param,
   )
@@ -66,7 +70,7 @@ function bindQuery(query: DriverQuery, extended: ExtendedQuery): DriverQuery {
     shown: shown.length > 0 ? shown : undefined,
     isExtended: true,
     // Orrery edits the text of a plan, whose binary form has the same bytes.
-    encoding: { types, resultFormats: classifyStatement(query.text).isPlan ? [] : resultFormats },
+    extended: classifyStatement(query.text).isPlan ? { ...extended, resultFormats: [] } : extended,
   }
 }
 
@@ -96,13 +100,16 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
   /** The row of the latest response in the open transaction of a program, or 0. */
   let transactionRow = 0
 
-  function finish(error: DatabaseErrorFields | null, results: DriverResult[] = []): void {
+  function finish(error: DatabaseErrorFields | null, tried: DriverResult[] = []): void {
     if (error !== null && isConnectionError(error)) {
       hangUp(error.message, error.code)
       return
     }
     const asynchronousMessages = session.takeAsynchronousMessages()
-    emit({ error, results: error ? [] : results, status: session.status, asynchronousMessages })
+    const results = error === null ? tried : tried.slice(0, -1)
+    const last = session.takeLastResult()
+    const partialResult = error !== null && last && !results.includes(last) ? last : undefined
+    emit({ error, results, status: session.status, asynchronousMessages, partialResult })
     if (process === undefined) {
       if (session.status !== 'I' && !isWatching) watchTransaction()
     } else {
@@ -140,7 +147,7 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
 
   function execute({ sql = '', extended, rejection }: ConnectionData): void {
     sim.enter(client, transactionRow, 0)
-    if (extended !== undefined && extended.params === undefined) {
+    if (extended !== undefined && !['execute', 'fetch'].includes(getExtendedAction(extended))) {
       session.describe(bindQuery(toQuery(sql), extended), finish)
       return
     }
@@ -157,7 +164,7 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
   }
 
   sim.enter(client, 0, 0)
-  session.keepAsynchronousMessages()
+  session.keepWholeResponses()
   session.connect(toQuery(''), (error) => finish(error))
   return {
     write: (data) => queue.add(() => execute(data)),

@@ -29,6 +29,13 @@ async def main():
             async with db.transaction():
                 rows = db.cursor("select generate_series(1, 7)", prefetch=3)
                 assert [row[0] async for row in rows] == [1, 2, 3, 4, 5, 6, 7]
+            # The driver prepares a cached statement again if its columns have changed.
+            await db.execute("create table visits (id int)")
+            visit = "insert into visits values (1) returning *"
+            await db.fetchrow(visit)
+            await db.execute("alter table visits add page text")
+            assert tuple(await db.fetchrow(visit)) == (1, None)
+            assert await db.fetchval("select count(*) from visits") == 2
             await db.execute("create type size as enum ('small', 'large')")
             assert await db.fetchval("select $1::size[]", ["large"]) == ["large"]
             try:

@@ -29,6 +29,12 @@ with psycopg.connect(sys.argv[1], options="-c statement_timeout=90s") as db:
         db.rollback()
     assert db.execute(SELECT, ("psycopg-batch",)).fetchone() is None
 
+    with db.cursor("export") as cursor:
+        cursor.execute("select generate_series(1, %s)", (5,))
+        assert cursor.fetchmany(2) == [(1,), (2,)]
+        assert cursor.fetchall() == [(3,), (4,), (5,)]
+    assert db.execute("select from orders where id = %s for update", ("psycopg-0",)).rowcount == 1
+
     db.execute("do $$ begin raise notice 'hello'; end $$")
     assert notices == ["hello"], notices
 

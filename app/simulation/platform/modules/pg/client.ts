@@ -7,7 +7,7 @@ import {
   type PgCallback,
   type QueryConfig,
 } from './client-connection.ts'
-import { escapeLiteral } from './escape.ts'
+import { escapeIdentifier, escapeLiteral } from './escape.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
 
 export type EventEmitterClass = new () => {
@@ -24,8 +24,6 @@ interface QueryArgument extends QueryConfig {
   readonly callback?: unknown
   readonly submit?: unknown
 }
-
-export const escapeIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
 /** Starts an operation with the caller's callback, or returns a promise if there is none. */
 function promisify(callback: unknown, start: (done: PgCallback) => void): unknown {

@@ -1,5 +1,6 @@
 /** The database session of one `pg` client. It sends statements and tracks their transaction. */
 
+import type { ExtendedQuery } from '../../../../model/sdk/orrery.d.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
@@ -8,7 +9,6 @@ import {
   canceledStatementError,
   type DriverOptions,
   describeStatementName,
-  type StatementEncoding,
 } from '../../../postgres/driver-options.ts'
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
 import type { DatabaseDriverPort, SessionListener } from '../../../postgres/pg-module-backend.ts'
@@ -33,7 +33,8 @@ export interface DriverQuery {
   readonly name?: string | undefined
   /** Whether the query uses the extended protocol even without parameters. */
   readonly isExtended?: boolean
-  readonly encoding?: StatementEncoding
+  /** Only an outside client has it. */
+  readonly extended?: ExtendedQuery
   readonly params: readonly PreparedValue[]
   /** The parameters for the trace. */
   readonly shown: unknown
@@ -42,7 +43,7 @@ export interface DriverQuery {
   readonly request: number
 }
 
-/** Receives an error, or one result for each statement of the query. */
+/** Receives one result for each statement that was tried. After an error, the last is invalid. */
 export type DriverCallback = (error: DatabaseErrorFields | null, results: DriverResult[]) => void
 type StepCallback = (error: DatabaseErrorFields | null, result: DriverResult) => void
 
@@ -132,8 +133,15 @@ export class DriverSession {
     this.#session = this.#port.openSession(instance, listener)
   }
 
-  keepAsynchronousMessages(): void {
+  /** Keeps the parts of each response that only an outside client needs. */
+  keepWholeResponses(): void {
     this.#session.asynchronousMessages = []
+    this.#session.startedResults = []
+  }
+
+  /** Returns the result of the last statement since the previous call, even if it has failed. */
+  takeLastResult(): DriverResult | undefined {
+    return this.#session.startedResults?.splice(0).at(-1)
   }
 
   /** Returns the notices and the changed settings since the previous call. */
@@ -151,14 +159,14 @@ export class DriverSession {
     this.#port.cancelStatement?.(this.#instance, this.#session)
   }
 
-  /** Learns the types of a statement's parameters and columns without executing it. */
+  /** Prepares, binds, describes, or closes a statement or a portal, without executing it. */
   describe(query: DriverQuery, done: DriverCallback): void {
     const respond: StepCallback = (error, result) => {
       if (error !== null) this.#recordOutcome(error)
       done(error, [result])
     }
-    const describe = { sql: query.text, types: query.encoding?.types ?? [] }
-    this.#send('none', describeStatementName, query, respond, { describe })
+    const { text: describe, extended } = query
+    this.#send('none', describeStatementName, query, respond, { describe, extended })
   }
 
   /** The status that PostgreSQL reports: idle, in a transaction, or in a failed transaction. */
@@ -239,9 +247,12 @@ export class DriverSession {
     const results: DriverResult[] = []
     let isImplicit = false
     const fail = (error: DatabaseErrorFields): void => {
-      if (!isImplicit || this.#transaction === null || isConnectionError(error)) done(error, [])
+      if (!isImplicit || this.#transaction === null || isConnectionError(error))
+        done(error, results)
       else
-        this.#executeStep(createControlStep('rollback'), query, (next) => done(next ?? error, []))
+        this.#executeStep(createControlStep('rollback'), query, (next) =>
+          done(next ?? error, results),
+        )
     }
     const proceed = (error: DatabaseErrorFields | null): void => {
       const step = steps[results.length]
@@ -251,6 +262,7 @@ export class DriverSession {
         isImplicit = false
         this.#executeStep(createControlStep('commit'), query, proceed)
       } else if (step.savepointCommand !== undefined && isImplicit) {
+        results.push(createTagResult(''))
         fail(
           createPgError('25P01', `${step.savepointCommand} can only be used in transaction blocks`),
         )
@@ -284,8 +296,8 @@ export class DriverSession {
       else if (error?.position === undefined || error.stage === 'screening') done(error, result)
       else done({ ...error, position: error.position + offset }, result)
     }
-    const { name, encoding } = query
-    this.#send('none', sql, query, respond, { name, encoding })
+    const { name, extended } = query
+    this.#send('none', sql, query, respond, { name, extended })
   }
 
   #begin(step: QueryStep, query: DriverQuery, done: StepCallback): void {
@@ -305,7 +317,8 @@ export class DriverSession {
     else {
       // Inside a transaction, BEGIN only applies its modes.
       const setModes = { ...step, sql: `set transaction ${step.sql}` }
-      this.#executeStatement(setModes, query, (error) => done(error, result))
+      const { extended, ...simpleQuery } = query
+      this.#executeStatement(setModes, simpleQuery, (error) => done(error, result))
     }
   }
 

@@ -3,11 +3,11 @@
  * are the real `pg-pool` and `pg-types`.
  */
 import type { BuiltinModuleContext, ModuleExports } from '../module-context.ts'
-import { createClientClass, type EventEmitterClass, escapeIdentifier } from './client.ts'
+import { createClientClass, type EventEmitterClass } from './client.ts'
 import type { ClientEnvironment } from './client-connection.ts'
 import { createDefaults, type SettableTypeParsers } from './defaults.ts'
 import { createDatabaseErrorClass } from './errors.ts'
-import { escapeLiteral } from './escape.ts'
+import { escapeIdentifier, escapeLiteral } from './escape.ts'
 import { type BasePoolClass, createPoolClass } from './pool.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
 import { createParameterReader } from './startup-settings.ts'
