@@ -5,16 +5,27 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import LiteralString
 
-from psycopg import Connection
+from psycopg import Connection, OperationalError
 from psycopg_pool import ConnectionPool
 
+
+def check_connection(connection: Connection) -> None:
+    """Raise an exception if the server has closed a connection while it was idle."""
+    try:
+        ConnectionPool.check_connection(connection)
+    except OperationalError:
+        # The others are probably closed too, and the pool waits longer after each one.
+        pool.check()
+        raise
+
+
 # With autocommit, a statement outside `transaction` leaves no transaction open.
-# The pool replaces a connection that has failed.
 pool = ConnectionPool(
     os.environ["DATABASE_URL"],
     min_size=2,
     max_size=10,
     timeout=5,
+    check=check_connection,
     kwargs={
         "autocommit": True,
         "connect_timeout": 5,

@@ -4,11 +4,16 @@ import json
 import logging
 import os
 import threading
+import time
 from contextlib import suppress
+from queue import Empty, SimpleQueue
 
 import pika
-from pika.adapters.blocking_connection import BlockingChannel
-from pika.exceptions import AMQPError
+from pika.adapters.thread_safe_connection import Channel
+from pika.spec import Basic
+
+CONFIRM_SECONDS = 10
+POLL_SECONDS = 0.1
 
 # Pika logs several stack traces for each error that it also raises.
 logging.getLogger("pika").setLevel(logging.CRITICAL)
@@ -20,8 +25,9 @@ class Publisher:
     def __init__(self, exchange: str) -> None:
         self._exchange = exchange
         self._lock = threading.Lock()
-        self._connection: pika.BlockingConnection | None = None
-        self._channel: BlockingChannel | None = None
+        self._connection: pika.Connection | None = None
+        self._channel: Channel | None = None
+        self._replies: SimpleQueue[object] = SimpleQueue()
 
     def publish(self, routing_key: str, message_id: str, payload: object) -> None:
         """Return when the broker has stored the message in a queue.
@@ -35,22 +41,37 @@ class Publisher:
         )
         body = json.dumps(payload)
         with self._lock:
-            # Without `mandatory`, the broker confirms and discards a message
-            # that no queue receives.
-            self._get_channel().basic_publish(
-                self._exchange, routing_key, body, properties, mandatory=True
-            )
+            try:
+                channel = self._get_channel()
+                # Without `mandatory`, the broker confirms and discards a message
+                # that no queue receives.
+                channel.basic_publish(
+                    self._exchange, routing_key, body, properties, mandatory=True
+                )
+                reply = self._wait_for_reply(channel)
+                if isinstance(reply, Basic.Return):
+                    raise RuntimeError(f"No queue received the message {message_id}.")
+                if not isinstance(reply, Basic.Ack):
+                    raise RuntimeError(f"The broker rejected the message {message_id}.")
+            except BaseException:
+                # A later reply on this channel must not confirm the next message.
+                self._channel = None
+                raise
 
-    def _get_channel(self) -> BlockingChannel:
-        if self._connection is not None and self._connection.is_open:
-            with suppress(AMQPError):
-                # Pika notices a closed connection only while it processes events.
-                self._connection.process_data_events(time_limit=0)
-                if self._channel is not None and self._channel.is_open:
-                    return self._channel
-                self._connection.close()
-        self._connection = None
-        self._channel = None
+    def _wait_for_reply(self, channel: Channel) -> object:
+        deadline = time.monotonic() + CONFIRM_SECONDS
+        while time.monotonic() < deadline:
+            with suppress(Empty):
+                return self._replies.get(timeout=POLL_SECONDS)
+            if not channel.is_open:
+                raise ConnectionError("The channel closed before the confirmation.")
+        raise TimeoutError(f"The broker sent no confirmation in {CONFIRM_SECONDS} s.")
+
+    def _get_channel(self) -> Channel:
+        if self._channel is not None and self._channel.is_open:
+            return self._channel
+        if self._connection is not None:
+            self._connection.abort(timeout=1)
 
         # These settings limit the wait for a broker that has stopped responding.
         parameters = pika.URLParameters(os.environ["AMQP_URL"])
@@ -58,9 +79,13 @@ class Publisher:
         parameters.socket_timeout = 2
         parameters.stack_timeout = 5
         parameters.blocked_connection_timeout = 10
-        self._connection = pika.BlockingConnection(parameters)
+        self._connection = pika.Connection(parameters)
         channel = self._connection.channel()
         channel.exchange_declare(self._exchange, "topic", durable=True)
-        channel.confirm_delivery()
+
+        # The broker returns a message before it confirms that message.
+        replies = self._replies = SimpleQueue()
+        channel.add_on_return_callback(lambda _, method, *content: replies.put(method))
+        channel.confirm_delivery(lambda frame: replies.put(frame.method))
         self._channel = channel
         return channel
