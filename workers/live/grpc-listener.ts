@@ -10,6 +10,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2'
 import type { Socket } from 'node:net'
+import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import {
   addEnvelope,
   isTrailerEnvelope,
@@ -60,7 +61,14 @@ const codesByStatus: Readonly<Record<string, number>> = {
   504: codes.unavailable,
 }
 /** HTTP/2 forbids some of these, and the simulation has no compression. */
-const transportHeaders = /^(:.*|te|proxy-connection|cookie|content-type|grpc-accept-encoding)$/
+const transportHeaders = /^(:.*|te|proxy-connection|cookie|content-type|grpc-(accept-)?encoding)$/
+
+/** A Connect server accepts these encodings by default. */
+const decompressors = new Map([
+  ['gzip', gunzipSync],
+  ['br', brotliDecompressSync],
+])
+const compressedFlag = 1
 
 const selectMetadata = (headers: object): Record<string, string> =>
   Object.fromEntries(
@@ -97,13 +105,18 @@ export function acceptGrpc(server: Server, options: GrpcListenerOptions): void {
 /** Writes the response to one call. It ignores whatever follows the end. */
 class GrpcResponse {
   readonly #stream: ServerHttp2Stream
-  readonly #contentType: string
+  readonly #headers: OutgoingHttpHeaders
   /** The start of an envelope whose rest has not arrived. */
   #pending = ''
 
   constructor(stream: ServerHttp2Stream, contentType: string) {
     this.#stream = stream
-    this.#contentType = contentType
+    const encodings = [...decompressors.keys()].join()
+    this.#headers = {
+      ':status': 200,
+      'content-type': contentType,
+      'grpc-accept-encoding': encodings,
+    }
   }
 
   get #isOver(): boolean {
@@ -114,7 +127,6 @@ class GrpcResponse {
     if (this.#isOver) return
     this.#start({})
     this.#stream.write(addEnvelope(message), 'latin1')
-    if (this.#stream.writableLength > liveLimits.unreadBytes) this.#stream.destroy()
   }
 
   end(code: number, message = ''): void {
@@ -168,15 +180,33 @@ class GrpcResponse {
 
   #start(metadata: OutgoingHttpHeaders): void {
     if (this.#stream.headersSent) return
-    const headers = { ...metadata, ':status': 200, 'content-type': this.#contentType }
-    this.#stream.respond(headers, { waitForTrailers: true })
+    this.#stream.respond({ ...metadata, ...this.#headers }, { waitForTrailers: true })
   }
 
+  /** A client retries a call only if its status arrives without earlier headers. */
   #finish(trailers: OutgoingHttpHeaders): void {
     if (this.#isOver) return
-    this.#start({})
-    this.#stream.once('wantTrailers', () => this.#stream.sendTrailers(trailers)).end()
+    const stream = this.#stream
+    if (stream.headersSent) stream.once('wantTrailers', () => stream.sendTrailers(trailers)).end()
+    else stream.respond({ ...trailers, ...this.#headers }, { endStream: true })
   }
+}
+
+/** Returns the complete envelopes without compression, followed by the remaining bytes. */
+function decompressEnvelopes(body: string, encoding: string): string {
+  const decompress = decompressors.get(encoding)
+  if (decompress === undefined) return body
+  const { envelopes, rest } = splitEnvelopes(body)
+  let plain = ''
+  for (const { flags, bytes } of envelopes) {
+    const options = { maxOutputLength: Math.max(1, maxPendingBytes - plain.length) }
+    plain += addEnvelope(
+      flags === compressedFlag
+        ? decompress(Buffer.from(bytes, 'latin1'), options).toString('latin1')
+        : bytes,
+    )
+  }
+  return plain + rest
 }
 
 function serveCall(
@@ -191,21 +221,40 @@ function serveCall(
     return
   }
   const response = new GrpcResponse(stream, contentType)
+  const encoding = String(headers['grpc-encoding'] ?? 'identity')
+  if (encoding !== 'identity' && !decompressors.has(encoding)) {
+    response.end(codes.unimplemented, `The encoding "${encoding}" is not supported. Use gzip.`)
+    return
+  }
   let body = ''
+
+  /** Returns false if the client has received an error instead. */
+  function tryDecompress(): boolean {
+    try {
+      body = decompressEnvelopes(body, encoding)
+      return true
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException
+      if (code === 'ERR_BUFFER_TOO_LARGE')
+        response.end(codes.resourceExhausted, sizeRefusal.message)
+      else response.end(codes.internal, `A message could not be decompressed: ${message}.`)
+      return false
+    }
+  }
+
   stream.setEncoding('latin1').on('data', (chunk: string) => {
     if (body.length <= maxPendingBytes) body += chunk
     if (body.length > maxPendingBytes) response.end(codes.resourceExhausted, sizeRefusal.message)
-    else if (isReflectionPath(path)) {
+    else if (isReflectionPath(path) && tryDecompress()) {
       const { envelopes, rest } = splitEnvelopes(body)
       body = rest
       for (const { bytes } of envelopes) response.send(answerReflectionRequest(protoFiles, bytes))
+      if (stream.writableLength > liveLimits.unreadBytes) stream.destroy()
     }
   })
   stream.on('end', () => {
-    if (body.length > maxPendingBytes || stream.closed) return
+    if (body.length > maxPendingBytes || stream.closed || !tryDecompress()) return
     if (isReflectionPath(path)) return response.end(codes.ok)
-    const closed = new AbortController()
-    stream.on('close', () => closed.abort())
     const refusal = gate.submit(
       {
         kind: 'send',
@@ -218,7 +267,7 @@ function serveCall(
         ...encodeBody(Buffer.from(body, 'latin1')),
       },
       (message: HttpResponseMessage | InputResponse | ResponsePart) => response.relay(message),
-      closed.signal,
+      stream,
     )
     if (refusal !== null) response.end(codes.resourceExhausted, refusal.message)
   })

@@ -2,7 +2,8 @@
 import { isUtf8 } from 'node:buffer'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import path from 'node:path'
-import { liveLimits, type ResponsePart } from '../../app/model/protocol/live-types.ts'
+import type { ResponsePart } from '../../app/model/protocol/live-types.ts'
+import { programLimits } from '../../app/model/protocol/program-types.ts'
 import type { InputResponse } from '../../app/model/protocol/user-inputs.ts'
 import type {
   HttpMessage,
@@ -33,6 +34,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
   '.json': 'application/json',
 }
+const slowUploadRefusal = `A request reaches its service only when its body is complete, which must take at most ${programLimits.uploadMs / 1000} s. Send the body at once.`
 const pagePolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
@@ -123,8 +125,7 @@ function streamPart(
   if (response.writableEnded) return
   if (head !== undefined) {
     if (trySetHead(response, head, credentials)) response.flushHeaders()
-  } else if (response.writableLength > liveLimits.unreadBytes) response.destroy()
-  else response.write(bytes, 'latin1')
+  } else response.write(bytes, 'latin1')
 }
 
 /** Returns false if the client has received an error instead. */
@@ -155,8 +156,6 @@ export function createHttpListener({ gate, service, pageFiles }: HttpListenerOpt
     body: Buffer,
   ): Refusal | null {
     if (body.length > maxPendingBytes) return sizeRefusal
-    const closed = new AbortController()
-    response.on('close', () => closed.abort())
     return gate.submit(
       {
         kind: 'send',
@@ -167,7 +166,7 @@ export function createHttpListener({ gate, service, pageFiles }: HttpListenerOpt
       },
       (message: HttpResponseMessage | InputResponse | ResponsePart) =>
         respond(response, message, gate),
-      closed.signal,
+      response,
     )
   }
 
@@ -184,6 +183,10 @@ export function createHttpListener({ gate, service, pageFiles }: HttpListenerOpt
         'cache-control': 'no-store',
       })
       return void response.end(pageFiles.get(file))
+    }
+    if (gate.program !== undefined && 'transfer-encoding' in request.headers) {
+      const timer = setTimeout(() => gate.notify(slowUploadRefusal), programLimits.uploadMs)
+      request.on('end', () => clearTimeout(timer)).on('close', () => clearTimeout(timer))
     }
     let body: Buffer = Buffer.alloc(0)
     request.on('data', (chunk: Buffer) => {

@@ -3,6 +3,7 @@
  */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Socket } from 'node:net'
+import type { Writable } from 'node:stream'
 import { formatReplacementNotice } from '../../app/analysis/inputs/credential-replacer.ts'
 import {
   type LiveReport,
@@ -20,12 +21,11 @@ const tooManyConnectionsCode = '53300'
 export const connectionRefusal = `A connection was refused, because a live run accepts ${liveLimits.connections} at a time. Close some of them.`
 
 export interface GatePorts {
-  send(input: UntimedInput, client?: number): void
+  send(input: UntimedInput | { readonly kind: 'hangUp' }, client?: number): void
   /** Tells the user something that does not belong in the recording. */
   notify(text: string): void
   stop(reason: string): void
   readonly program?: {
-    onAbort(client: number): void
     /** The run has refused or closed a connection, as it does during an outage. */
     onLostConnection(): void
   }
@@ -79,11 +79,11 @@ export class InputGate {
     this.#notices.add(text)
   }
 
-  /** Returns null if the input was accepted. `signal` says that the client has stopped waiting. */
+  /** Returns null if the input was accepted. `onResponse` writes the response to `output`. */
   submit<Message>(
     received: UntimedInput,
     onResponse?: (message: Message) => void,
-    signal?: AbortSignal,
+    output?: Writable,
   ): Refusal | null {
     const input = this.credentials.admit(received, this.program !== undefined)
     const json = JSON.stringify(input)
@@ -95,21 +95,36 @@ export class InputGate {
       for (const name of this.credentials.replacedNames)
         this.notify(formatReplacementNotice([name]))
     const client = onResponse && this.#budget.createClientId()
-    if (client !== undefined) {
-      let streamedInput: number | undefined
-      this.#receivers.set(client, (message: Message & Partial<ResponsePart>) => {
-        streamedInput = message.partOf
-        if (streamedInput === undefined) this.#receivers.delete(client)
-        onResponse!(message)
-      })
-      signal?.addEventListener('abort', () => {
-        if (!this.#receivers.delete(client)) return
-        if (streamedInput === undefined) this.program?.onAbort(client)
-        else this.#ports.send({ kind: 'leave', input: streamedInput })
-      })
-    }
+    if (client !== undefined) this.#awaitResponse(client, onResponse!, output)
     this.#ports.send(input, client)
     return null
+  }
+
+  /** Tells the run how much of a response the client has read, and when the client has gone. */
+  #awaitResponse<Message>(
+    client: number,
+    onResponse: (message: Message) => void,
+    output: Writable | undefined,
+  ): void {
+    let streamedInput: number | undefined
+    let unreportedBytes = 0
+    const reportRead = (): void => {
+      if (streamedInput === undefined || unreportedBytes < liveLimits.readReportBytes) return
+      this.#ports.send({ kind: 'read', input: streamedInput, bytes: unreportedBytes })
+      unreportedBytes = 0
+    }
+    this.#receivers.set(client, (message: Message & Partial<ResponsePart>) => {
+      streamedInput = message.partOf
+      if (streamedInput === undefined) this.#receivers.delete(client)
+      else unreportedBytes += message.bytes?.length ?? 0
+      onResponse(message)
+      if (!output?.writableNeedDrain) reportRead()
+    })
+    output?.on('drain', reportRead).on('close', () => {
+      if (!this.#receivers.delete(client)) return
+      if (streamedInput !== undefined) this.#ports.send({ kind: 'leave', input: streamedInput })
+      else this.#ports.send({ kind: 'hangUp' }, client)
+    })
   }
 
   /** Records a connection whose client has given the password. */

@@ -2,6 +2,7 @@
  * The parent's side of a live run. It keeps the recording, so that the run survives a lab process
  * that hangs, and it owns the sockets, so that the lab process has none.
  */
+
 import { randomBytes } from 'node:crypto'
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
 import type {
@@ -12,6 +13,7 @@ import type {
   LiveStep,
   LiveSystem,
 } from '../../app/model/protocol/live-types.ts'
+import { isInput } from '../../app/model/protocol/live-types.ts'
 import type { RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { formatInputTitle } from '../../app/model/protocol/user-inputs.ts'
 import type { LiveRecording } from '../../app/model/sdk/orrery.d.ts'
@@ -158,11 +160,15 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
   }
 
   function control(action: LiveCommand['action']): string | null {
-    if (action.kind === 'pause' || action.kind === 'resume' || action.kind === 'lag') send(action)
+    if (!isInput(action)) send(action)
     else if (action.kind !== 'send') return gate.submit(action)?.message ?? null
     else {
       const { count = 1, ...input } = action
-      return Array.from({ length: count }, () => gate.submit(input)).find(Boolean)?.message ?? null
+      // With a receiver, the gate reads a streamed response to its end.
+      return (
+        Array.from({ length: count }, () => gate.submit(input, () => {})).find(Boolean)?.message ??
+        null
+      )
     }
     return null
   }

@@ -178,10 +178,10 @@ const extendedQuerySchema = z.strictObject({
   maxRows: z.optional(z.int32().min(1)),
 })
 const ofProcess = { atMs: ms, process: nth }
+const programBody = { body: sentText, bodyBase64: z.optional(z.base64()) }
 const programMessage = {
   headers: z.record(z.string(), z.union([z.string(), z.array(z.string())])),
-  body: sentText,
-  bodyBase64: z.optional(z.base64()),
+  ...programBody,
 }
 const liveInputSchema = z.discriminatedUnion('kind', [
   userInputSchema,
@@ -192,7 +192,9 @@ const liveInputSchema = z.discriminatedUnion('kind', [
     ...ofProcess,
     call: nth,
     response: z.optional(z.strictObject({ status: nth, ...programMessage })),
+    isStreamed: z.optional(z.boolean()),
   }),
+  z.strictObject({ kind: z.literal('chunk'), ...ofProcess, call: nth, ...programBody }),
   z.strictObject({
     kind: z.literal('call'),
     ...ofProcess,
@@ -200,7 +202,7 @@ const liveInputSchema = z.discriminatedUnion('kind', [
     to: name,
     request: z.strictObject({ method: z.string(), path: z.string(), ...programMessage }),
   }),
-  z.strictObject({ kind: z.literal('abort'), ...ofProcess, call: nth }),
+  z.strictObject({ kind: z.enum(['abort', 'end']), ...ofProcess, call: nth }),
   z.strictObject({ kind: z.literal('date'), atMs: ms, epochMs: z.int().min(0) }),
   z.strictObject({
     kind: z.literal('open'),
@@ -222,6 +224,7 @@ const liveInputSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('close'), ...connection }),
   z.strictObject({ kind: z.literal('cancel'), ...connection }),
   z.strictObject({ kind: z.literal('leave'), atMs: ms, input: z.int().min(0) }),
+  z.strictObject({ kind: z.literal('read'), atMs: ms, input: z.int().min(0), bytes: nth }),
   z.strictObject({ kind: z.enum(['crash', 'restart']), atMs: ms, target: name }),
   z.strictObject({ kind: z.enum(['traffic', 'stop']), atMs: ms }),
 ])

@@ -14,8 +14,10 @@ export const liveLimits = {
   inputsPerSecond: 1_000,
   inputsAtOnce: 5_000,
   connections: 100,
-  /** The output that a client may leave unread. */
+  /** The output that a client of a database, a cache, or the broker may leave unread. */
   unreadBytes: 8 << 20,
+  /** The run learns in steps of this size how much of a streamed response has been read. */
+  readReportBytes: 1 << 20,
 } as const
 
 export interface LiveOptions extends Pick<LiveRecording, 'checks' | 'views' | 'routes'> {
@@ -35,9 +37,14 @@ export interface LiveCommand {
     | { readonly kind: 'pause' }
     | { readonly kind: 'resume' }
     | { readonly kind: 'lag'; readonly lagMs: number }
+    /** The client has gone. Only the lab process knows the index of its request. */
+    | { readonly kind: 'hangUp' }
   /** Identifies the receiver of the response to a request. A connection has its own number. */
   readonly client?: number | undefined
 }
+
+export const isInput = (action: LiveCommand['action']): action is UntimedInput =>
+  !['pause', 'resume', 'lag', 'hangUp'].includes(action.kind)
 
 /** The parts of a system to which outside programs can connect. */
 export interface LiveSystem {

@@ -17,6 +17,12 @@ export const programLimits = {
   /** If Orrery itself runs later than this, the computer is overloaded. */
   lagMs: 250,
   processes: 8,
+  /** The size of a streamed request to the program. */
+  uploadBytes: 8 << 20,
+  /** The time within which the program must finish a streamed request of its own. */
+  uploadMs: 1_000,
+  /** A program must connect to its database before this many responses and acknowledgments. */
+  answersWithoutDatabase: 3,
 } as const
 
 /** What the parent must do with one process of the program. Each start of an instance is one. */
@@ -30,7 +36,12 @@ export type ProcessCommand = { readonly process: number } & (
       readonly env: Readonly<Record<string, string>>
       readonly knobs: Readonly<Record<string, number | string>>
     }
-  | { readonly kind: 'kill' }
+  /** `terminate` sends SIGTERM. */
+  | { readonly kind: 'kill' | 'terminate' | 'pause' | 'resume' }
+  /** Continues a streamed request. `bytes` has one character for each byte. */
+  | { readonly kind: 'chunk'; readonly call: number; readonly bytes: string }
+  /** Ends a streamed request, or closes a connection whose client has left a stream. */
+  | { readonly kind: 'end' | 'hangUp'; readonly call: number }
   | { readonly kind: 'request'; readonly call: number; readonly message: HttpRequestMessage }
 )
 
@@ -57,6 +68,8 @@ export interface ProgramResult {
   readonly crashPointCounts: Readonly<Record<string, number>>
   /** The first error with which Orrery refused something that a real server supports. */
   readonly refusedFeature?: string
+  /** Present if the service has a database, to which no process has connected. */
+  readonly ignoresDatabase?: true
 }
 
 /** What was measured with the wall clock. */

@@ -1299,8 +1299,16 @@ export interface ProgramMessage {
 export type ProgramInput = { process: number } & (
   | { kind: 'ready' }
   | { kind: 'exit'; reason: string }
-  /** Without a response, the process has closed the connection. */
-  | { kind: 'reply'; call: number; response?: (ProgramMessage & { status: number }) | undefined }
+  | {
+      kind: 'reply'
+      call: number
+      /** Without a response, the process has closed the connection. */
+      response?: (ProgramMessage & { status: number }) | undefined
+      /** The body of the response follows in `chunk` inputs, until an `end`. */
+      isStreamed?: boolean | undefined
+    }
+  | ({ kind: 'chunk'; call: number } & Omit<ProgramMessage, 'headers'>)
+  | { kind: 'end'; call: number }
   | {
       kind: 'call'
       call: number
@@ -1339,8 +1347,10 @@ export type LiveInput =
         }
       | { kind: 'close'; connection: number }
       | { kind: 'cancel'; connection: number }
-      /** The client of a streamed response has gone. `input` is the index of its request. */
+      /** A client no longer waits for its response. `input` is the index of its request. */
       | { kind: 'leave'; input: number }
+      /** A client has read more of its streamed response, which makes room for further chunks. */
+      | { kind: 'read'; input: number; bytes: number }
       | { kind: 'crash' | 'restart'; target: string }
       | { kind: 'traffic' | 'stop' }
     ))

@@ -50,6 +50,56 @@ describe.skipIf(!canRun)('a process tree', { timeout: 60_000 }, () => {
     expect([reason, lines]).toEqual(['exited with code 3', ['last']])
   })
 
+  test('is paused and resumed as a whole', async () => {
+    let tree: ReturnType<typeof startProcessTree> | undefined
+    const pids = await new Promise<string>((onLine) => {
+      tree = startProcessTree({ ...options, command, onLine, onExit() {} })
+    })
+    onTestFinished(() => tree!.kill())
+    const countStopped = (): number => listRunning(pids).filter((it) => it.includes('T')).length
+    tree!.pause()
+    await expect.poll(countStopped, { timeout: 30_000 }).toBe(2)
+    tree!.resume()
+    await expect.poll(countStopped, { timeout: 30_000 }).toBe(0)
+  })
+
+  test('has no process that sees the end of another', async () => {
+    const watcher =
+      'console.log("ready"); process.stdin.on("end", () => console.log("end")).resume()'
+    const parent = `require("node:child_process").spawn(process.execPath, ["-e", process.argv[1]], {
+      detached: true, stdio: ["pipe", "inherit", "inherit"] })`
+    const command = `'${process.execPath}' -e '${parent}' '${watcher}'`
+    const lines: string[] = []
+    const onLine = (line: string): void => void lines.push(line)
+    const tree = startProcessTree({ ...options, command, onLine, onExit() {} })
+    await expect.poll(() => lines, { timeout: 30_000 }).toEqual(['ready'])
+    await tree.kill()
+    expect(lines).toEqual(['ready'])
+  })
+
+  test('can finish its shutdown after SIGTERM has ended its shell', async () => {
+    const program = `process.on("SIGTERM", () => setTimeout(() => process.exit(console.log("done")), 100))
+      setTimeout(() => {}, 120000); console.log("ready")`
+    const lines: string[] = []
+    await new Promise((onExit) => {
+      const command = `'${process.execPath}' -e '${program}'; exit`
+      const onLine = (line: string): void => void (lines.push(line) === 1 && tree.terminate())
+      const tree = startProcessTree({ ...options, command, onLine, onExit })
+      onTestFinished(() => tree.kill())
+    })
+    expect(lines).toEqual(['ready', 'done'])
+  })
+
+  test('keeps the start of a line that is longer than any string', { tags: ['slow'] }, async () => {
+    const command = "head -c 600000000 /dev/zero; printf '\\r\\na\\rb\\n\\nc\\n'"
+    const lines: string[] = []
+    const onLine = (line: string): void => void lines.push(line)
+    const tree = startProcessTree({ ...options, command, onLine, onExit() {} })
+    onTestFinished(() => tree.kill())
+    await expect.poll(() => lines.length, { timeout: 50_000 }).toBe(5)
+    expect(lines).toEqual(['\0'.repeat(500), 'a', 'b', '', 'c'])
+  })
+
   test('and its temporary folder do not outlive a parent that gets SIGKILL', async () => {
     const source = readFileSync(path.join(import.meta.dirname, 'process-tree.ts'), 'utf8')
     const code = `${transformSync(source, { mode: 'strip-only' }).code}

@@ -6,35 +6,52 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { createInterface } from 'node:readline'
+import type { Readable } from 'node:stream'
 
 /** The command does not start until its watchdog exists. */
 const launchScript = 'read -r line && exec /bin/sh -c "$1" </dev/null'
 
-/** Kills a process group, and the groups that its descendants have created. */
-const killScript = `
-read -r line
-kill -s STOP -- "-$1"
-groups=$(ps -A -o pid= -o ppid= -o pgid= | awk -v root="$1" '
-  { parent[$1] = $2; group[$1] = $3 }
-  END {
-    groups[root] = 1
-    do {
-      grew = 0
-      for (pid in parent)
-        if (!(pid in tree) && (group[pid] in groups || parent[pid] in tree)) {
-          tree[pid] = groups[group[pid]] = grew = 1
-        }
-    } while (grew)
-    for (id in groups) if (id + 0 > 1) print id
-  }')
-for group in "$1" $groups; do kill -s KILL -- "-$group"; done`
+/**
+ * Controls a process group, and the groups that its descendants have created. It reads `pause` and
+ * `resume`, and kills them at the end of its input. They are all stopped first, so that none reacts
+ * to the end of another.
+ */
+const controlScript = `
+root=$1
+list_groups() {
+  ps -A -o pid= -o ppid= -o pgid= | awk -v root="$root" '
+    { parent[$1] = $2; group[$1] = $3 }
+    END {
+      groups[root] = 1
+      do {
+        grew = 0
+        for (pid in parent)
+          if (!(pid in tree) && (group[pid] in groups || parent[pid] in tree)) {
+            tree[pid] = groups[group[pid]] = grew = 1
+          }
+      } while (grew)
+      for (id in groups) if (id + 0 > 1 && id != root) print id
+    }' | sort -n
+}
+signal_groups() {
+  for group in $groups "$root"; do kill -s "$1" -- "-$group"; done
+}
+stop_groups() {
+  groups=
+  while signal_groups STOP; found=$(list_groups); [ "$found" != "$groups" ]; do groups=$found; done
+}
+while read -r action; do
+  if [ "$action" = pause ]; then stop_groups; else signal_groups CONT; fi
+done
+stop_groups
+signal_groups KILL`
 
 /** The delay lets the other watchdogs end the processes that write to the folder. */
 const removeScript = 'read -r line || { sleep 2; rm -rf "$1"; }'
 
 /** The output of a process that has escaped is not awaited for longer than this. */
 const outputDelayMs = 1_000
+const maxLineCharacters = 500
 
 function startWatchdog(script: string, argument: string): ChildProcess {
   const watchdog = spawn('/bin/sh', ['-c', script, 'orrery-watchdog', argument], {
@@ -57,6 +74,24 @@ function signalGroup(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
+/** Keeps only the start of each line, so that the memory does not grow with its length. */
+function readLines(input: Readable, onLine: (text: string) => void): void {
+  let line = ''
+  let endsWithReturn = false
+  input.setEncoding('utf8').on('data', (chunk: string) => {
+    const text = endsWithReturn ? chunk.replace(/^\n/, '') : chunk
+    endsWithReturn = chunk.endsWith('\r')
+    for (const [index, part] of text.split(/\r\n|[\r\n]/).entries()) {
+      if (index > 0) {
+        onLine(line)
+        line = ''
+      }
+      line += part.slice(0, maxLineCharacters - line.length)
+    }
+  })
+  input.on('close', () => line !== '' && onLine(line))
+}
+
 export interface ProcessTreeOptions {
   readonly command: string
   readonly folder: string
@@ -67,6 +102,10 @@ export interface ProcessTreeOptions {
 }
 
 export interface ProcessTree {
+  /** Sends SIGTERM to the command's process group. */
+  terminate(): void
+  pause(): void
+  resume(): void
   /** Resolves when the processes have ended and their output has been read. */
   kill(): Promise<void>
 }
@@ -80,20 +119,24 @@ export function startProcessTree(options: ProcessTreeOptions): ProcessTree {
   })
   const { pid } = child
   child.on('error', ({ message }) => onExit(`could not be started (${message})`))
-  if (pid === undefined) return { kill: () => Promise.resolve() }
+  if (pid === undefined)
+    return { terminate() {}, pause() {}, resume() {}, kill: () => Promise.resolve() }
   const closed = waitFor(child, 'close')
-  const watchdog = startWatchdog(killScript, String(pid))
+  const watchdog = startWatchdog(controlScript, String(pid))
   const watched = waitFor(watchdog, 'exit')
   child.stdin.on('error', () => {}).end(watchdog.pid === undefined ? '' : '\n')
-  for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine)
+  for (const input of [child.stdout, child.stderr]) readLines(input, onLine)
   let killing: Promise<void> | undefined
-  child.on('exit', (code, signal) => {
+  let isTerminating = false
+  child.on('exit', async (code, signal) => {
+    // SIGTERM can end a shell or a launcher while the program that it started is shutting down.
+    if (isTerminating) await closed
     if (killing !== undefined) return
     onExit(signal === null ? `exited with code ${code}` : `was ended by ${signal}`)
   })
 
   async function kill(groupId: number): Promise<void> {
-    // The program must not react to the loss of its connections.
+    // The watchdog needs a moment to find the other groups.
     signalGroup(groupId, 'SIGSTOP')
     watchdog.stdin!.end()
     await watched
@@ -105,7 +148,15 @@ export function startProcessTree(options: ProcessTreeOptions): ProcessTree {
     await closed
     clearTimeout(timer)
   }
-  return { kill: () => (killing ??= kill(pid)) }
+  return {
+    terminate() {
+      isTerminating = true
+      signalGroup(pid, 'SIGTERM')
+    },
+    pause: () => void watchdog.stdin!.write('pause\n'),
+    resume: () => void watchdog.stdin!.write('resume\n'),
+    kill: () => (killing ??= kill(pid)),
+  }
 }
 
 export interface TemporaryFolder {

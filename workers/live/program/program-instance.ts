@@ -2,21 +2,18 @@
  * Connects one process of a program to its run. The process has its own ports, which identify it
  * and which close when it crashes.
  */
-import { type ClientRequest, type IncomingMessage, request } from 'node:http'
+import { type ClientRequest, request } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { LiveSystem, UntimedInput } from '../../../app/model/protocol/live-types.ts'
+import type { LiveSystem } from '../../../app/model/protocol/live-types.ts'
 import { type ProcessCommand, programLimits } from '../../../app/model/protocol/program-types.ts'
 import { parseRequestLine } from '../../../app/model/protocol/user-inputs.ts'
-import type { ProgramMessage } from '../../../app/model/sdk/orrery.d.ts'
 import { AmqpCommandParser } from '../../../app/simulation/engine/amqp/frames.ts'
-import { connectionHeaders, encodeBody } from '../http-listener.ts'
-import { sizeRefusal } from '../input-budget.ts'
 import { type GatePorts, InputGate } from '../input-gate.ts'
 import { LiveListeners } from '../live-listeners.ts'
-import { maxPendingBytes } from '../read-frames.ts'
 import { type ProcessTree, startProcessTree } from './process-tree.ts'
 import { createProgramEnvironment } from './program-environment.ts'
 import { chooseProgramPort, findListeningHost } from './program-port.ts'
+import { type ResponseInput, readProgramResponse, selectHeaders } from './read-program-response.ts'
 
 type Command<Kind extends ProcessCommand['kind']> = Extract<ProcessCommand, { kind: Kind }>
 
@@ -43,11 +40,6 @@ const startsConsumer = (bytes: string): boolean =>
     .push(Buffer.from(bytes, 'latin1'))
     .some(({ method }) => method.name === 'basic.consume')
 
-function selectHeaders(headers: IncomingMessage['headers']): ProgramMessage['headers'] {
-  const kept = Object.entries(headers).filter(([name]) => !connectionHeaders.test(name))
-  return Object.fromEntries(kept) as ProgramMessage['headers']
-}
-
 export class ProgramInstance {
   readonly name: string
   readonly gate: InputGate
@@ -73,7 +65,6 @@ export class ProgramInstance {
         ...options.ports,
         send: (input, client) => this.#send(input, client),
         program: {
-          onAbort: (call) => this.#send({ kind: 'abort', process: this.#id, call }),
           onLostConnection: () => {
             this.hasLostConnection = true
           },
@@ -88,11 +79,12 @@ export class ProgramInstance {
     )
   }
 
-  #send(input: UntimedInput, client?: number): void {
+  #send(input: Parameters<GatePorts['send']>[0], client?: number): void {
     if (this.#isKilled) return
     const { send } = this.#options.ports
     const process = this.#id
     if (input.kind === 'open') send({ ...input, process }, client)
+    else if (input.kind === 'hangUp') send({ kind: 'abort', process, call: client! })
     else if (input.kind === 'send') {
       const { to, method, headers = {}, body, bodyBase64 } = input
       const message = { ...parseRequestLine(method!)!, headers, body, bodyBase64 }
@@ -134,50 +126,72 @@ export class ProgramInstance {
     this.#send({ kind: 'exit', process: this.#id, reason: `the program ${reason}` })
   }
 
+  execute(command: Exclude<ProcessCommand, { kind: 'start' }>): void {
+    switch (command.kind) {
+      case 'request':
+        this.#forward(command)
+        break
+      case 'chunk':
+        this.gate.credentials.addResponse(command.bytes)
+        this.#requests.get(command.call)?.write(command.bytes, 'latin1')
+        break
+      case 'end':
+        this.#requests.get(command.call)?.end()
+        break
+      case 'hangUp':
+        this.#hangUp(command.call)
+        break
+      case 'terminate':
+      case 'pause':
+      case 'resume':
+        this.#tree?.[command.kind]()
+    }
+  }
+
   /** Passes a request of the run to the process. */
-  forward({ call, message }: Command<'request'>): void {
-    const { method, path, body, bodyBase64 = '' } = message
+  #forward({ call, message }: Command<'request'>): void {
+    const { method, path, body, bodyBase64 = '', isStreamed } = message
     const { credentials } = this.gate
     credentials.addResponse(message)
     for (const pair of String(message.headers.cookie ?? '').split(';')) credentials.addCookie(pair)
-    const reply = (response?: ProgramMessage & { status: number }): void => {
-      if (!this.#requests.delete(call)) return
-      const input = { kind: 'reply', process: this.#id, call } as const
-      const refusal = this.gate.submit({ ...input, ...(response && { response }) })
+    const submit = (input: ResponseInput): void => {
+      if (!this.#requests.has(call)) return
+      const isLast = input.kind === 'end' || (input.kind === 'reply' && !input.isStreamed)
+      const refusal = this.gate.submit({ ...input, process: this.#id, call })
       if (refusal !== null) this.gate.notify(refusal.message)
-    }
-    const readResponse = (response: IncomingMessage): void => {
-      let bytes: Buffer = Buffer.alloc(0)
-      response.on('error', () => reply())
-      response.on('data', (chunk: Buffer) => {
-        bytes = Buffer.concat([bytes, chunk])
-        if (bytes.length <= maxPendingBytes) return
-        this.gate.notify(sizeRefusal.message)
-        response.destroy(new Error(sizeRefusal.message))
-      })
-      response.on('end', () => {
-        const headers = selectHeaders(response.headers)
-        reply({ status: response.statusCode!, headers, ...encodeBody(bytes) })
-      })
+      if (isLast || refusal !== null) this.#hangUp(call)
     }
     try {
       const headers = selectHeaders(message.headers)
       const outgoing = request({ ...this.#address, method, path, headers, agent: false })
       this.#requests.set(call, outgoing)
-      outgoing.on('response', readResponse).on('error', () => reply())
-      outgoing.end(body ?? Buffer.from(bodyBase64, 'base64'))
+      outgoing.on('response', (response) => readProgramResponse(response, submit))
+      outgoing.on('error', () => submit({ kind: 'reply' }))
+      if (!isStreamed) outgoing.end(body ?? Buffer.from(bodyBase64, 'base64'))
+      else {
+        const length = message.headers['content-length']
+        if (length === undefined) outgoing.setHeader('transfer-encoding', 'chunked')
+        else outgoing.setHeader('content-length', length)
+        outgoing.flushHeaders()
+      }
     } catch (error) {
       this.gate.notify(`The lab sent a request that is not valid HTTP: ${(error as Error).message}`)
     }
   }
 
+  /** Closes the connection of a request. */
+  #hangUp(call: number): void {
+    this.#requests.get(call)?.destroy()
+    this.#requests.delete(call)
+  }
+
   async kill(): Promise<void> {
     this.#isKilled = true
-    const killed = this.#tree?.kill()
+    // No process may live to see its connections close.
+    await this.#tree?.kill()
     await this.#starting
     this.#listeners.close()
     for (const outgoing of this.#requests.values()) outgoing.destroy()
     this.#requests.clear()
-    await killed
   }
 }

@@ -59,7 +59,6 @@ export interface EndedProgramTrial {
 }
 
 const maxOutputLines = 500
-const maxLineCharacters = 500
 /** A restart can fail because of a lock that the previous process held. */
 const maxFailedRestarts = 3
 
@@ -138,9 +137,8 @@ class ProgramTrial {
   }
 
   #execute(command: ProcessCommand): void {
-    const instance = this.#instances.get(command.process)
     if (command.kind === 'start') this.#start(command)
-    else if (command.kind === 'request') instance?.forward(command)
+    else this.#instances.get(command.process)?.execute(command)
   }
 
   #start(start: Extract<ProcessCommand, { kind: 'start' }>): void {
@@ -191,7 +189,7 @@ class ProgramTrial {
   }
 
   #print(fields: Omit<ProgramOutputLine, 'atMs'>, atMs = this.#recording.endMs): void {
-    const line = { atMs, ...fields, text: fields.text.slice(0, maxLineCharacters) }
+    const line = { atMs, ...fields }
     if (this.#output.push(line) > maxOutputLines) this.#output.shift()
     this.#options.onOutput?.(line)
   }

@@ -2,6 +2,7 @@
  * Executes a scenario in real time, with an outside program in the place of one service. Its checks
  * judge what really happened, so the verdict does not depend on a repetition.
  */
+import { isInput } from '../../../app/model/protocol/live-types.ts'
 import { programLimits } from '../../../app/model/protocol/program-types.ts'
 import { fixedEpochMs } from '../../../app/model/protocol/run-epoch.ts'
 import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
@@ -65,7 +66,7 @@ async function advanceWithProgram(
     onCommand({ action, client }) {
       if (action.kind === 'lag') noteLag(action.lagMs)
       else if (action.kind === 'stop') isStopped = true
-      else if (action.kind !== 'pause' && action.kind !== 'resume' && !isStopped) {
+      else if (isInput(action) && !isStopped) {
         if (action.kind === 'ready') heldSinceMs = performance.now()
         synchronizeDate()
         loop.add(action, client)
@@ -83,6 +84,7 @@ async function advanceWithProgram(
       noteLag((loop.readClock() - live.nextUs) / 1000)
       if (clock.rate !== heldRate) heldSinceMs = performance.now()
       isStuck = performance.now() - heldSinceMs > maxHoldMs
+      isStopped ||= activity.worksWithoutDatabase
       return isStuck || isStopped || isSettled() || loop.readClock() >= latestEndUs
     },
   })

@@ -42,7 +42,10 @@ export async function advancePaced(
     onCommand({ action, client }) {
       if (action.kind === 'pause' || action.kind === 'resume')
         clock.isPaused = action.kind === 'pause'
-      else if (action.kind !== 'lag') {
+      else if (action.kind === 'hangUp') {
+        const input = live.findRequest(client)
+        if (input !== undefined) loop.add({ kind: 'leave', input })
+      } else if (action.kind !== 'lag') {
         lastInputUs = loop.readClock()
         loop.add(action, client)
       }

@@ -68,7 +68,7 @@ export interface DeployedService {
   readonly meter?: MeterSpec | undefined
   /** Absent if the service runs the lab's code. */
   readonly component?: ComponentSpec['kind'] | undefined
-  /** Set for a component or an outside program, which receives an HTTP body only as a whole. */
+  /** Set for a component, which receives an HTTP body only as a whole. */
   takesWholeBodies?: boolean
   /** The time that the platform takes to start an instance. */
   readonly startUs: number

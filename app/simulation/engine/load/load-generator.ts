@@ -5,6 +5,7 @@ import type { MetricDistribution } from '../metrics/metrics.ts'
 import { clonePayload } from '../network/clone-payload.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type { RunRecorder } from '../recording/recorder.ts'
+import { createHangUp } from '../rpc/abort-call.ts'
 import type { CallFailure, LoadGeneratorCaller, ResponseListener } from '../rpc/call-types.ts'
 import { receiveRequest } from '../rpc/handle-request.ts'
 import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
@@ -154,6 +155,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
     const bytes = run.payload(call.payload)
     call.sentRow = row
     call.request = row
+    this.responseListener?.onSent(createHangUp(run, call))
     if (run.recorder.truncated) run.lateRequests.recordStart(call)
     if (!isDirect) {
       sendRpcRequest(run, call, spec.to, bytes, this.#timeoutUs)

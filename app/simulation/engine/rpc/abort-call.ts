@@ -1,10 +1,12 @@
-/** Ends a call early because the caller's `AbortSignal` was aborted. */
+/** Ends a call early because its caller no longer waits for it. */
 
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
 import type { RpcCall } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { CallFailure } from './call-types.ts'
+import { abandonPendingRequest } from './request-retransmission.ts'
 import { createTimeoutFailure, markCallSettled, type RpcContext } from './send-request.ts'
+import { settleCall } from './send-response.ts'
 import { discardUnwrittenRequests } from './unwritten-requests.ts'
 
 /**
@@ -32,4 +34,16 @@ export function abortCall(sim: RpcContext, call: RpcCall, isTimeout: boolean): v
     call.sentRow,
     call.request,
   )
+}
+
+/** Returns a function that closes the connection of a load's call, unless the call has ended. */
+export function createHangUp(sim: RpcContext, call: RpcCall): () => void {
+  const { load, sentRow } = call
+  return () => {
+    // The object of a call is reused.
+    if (call.load !== load || call.sentRow !== sentRow || call.settled) return
+    const failure = { code: 'aborted', message: 'the client closed the connection' } as const
+    abandonPendingRequest(sim, call, formatEngineMessage('abandonedByCaller'))
+    settleCall(sim, call, failure, undefined, sentRow)
+  }
 }

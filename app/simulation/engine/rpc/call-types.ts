@@ -29,7 +29,10 @@ export interface RequestRetransmission {
 
 /** Follows a response that arrives in parts. The outcome of the call still ends it. */
 export interface ResponseListener {
-  onHead(head: HttpResponseMessage, hangUp: () => void): void
+  /** `hangUp` closes the connection, unless the call has ended. */
+  onSent(hangUp: () => void): void
+  /** The sender waits if the listener does not report that the chunks have been read. */
+  onHead(head: HttpResponseMessage, reportRead: (bytes: number) => void): void
   onChunk(bytes: Uint8Array): void
 }
 

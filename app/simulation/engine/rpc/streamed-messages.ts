@@ -12,7 +12,6 @@ import { BodyChannel, type BodyRoute } from './body-channel.ts'
 import { type BodyReceiver, type BodySink, type BodySource, bodySource } from './body-types.ts'
 import { resumeContinuation } from './resume-continuation.ts'
 import { failCallAsLost, type RpcContext } from './send-request.ts'
-import { settleCall } from './send-response.ts'
 
 /** A server closes an idle connection after its `keepAliveTimeout` of 5 s and a margin of 1 s. */
 export const idleConnectionMs = 6_000
@@ -53,21 +52,15 @@ export function startResponse(
     : null
   const onChunk = (bytes: Uint8Array): void => {
     if (buffer !== null) buffer.add(bytes)
-    else {
-      load?.responseListener?.onChunk(bytes)
-      channel.reportRead(bytes.length)
-    }
-  }
-  const hangUp = (): void => {
-    const failure = { code: 'aborted', message: 'the client closed the connection' } as const
-    if (route.isOpen()) settleCall(sim, call, failure, undefined, route.callRow)
+    else if (load?.responseListener) load.responseListener.onChunk(bytes)
+    else channel.reportRead(bytes.length)
   }
   call.isInline = false
   call.response = channel
   channel.open({ ...route, receiver: client, receiverLane: call.fromLane, onChunk })
   channel.transmit({ bytes: 0, status: head.status, headers: head.headers }, () => {
     if (buffer !== null) passHeadToCaller(sim, call, head, buffer)
-    else load?.responseListener?.onHead(head, hangUp)
+    else load?.responseListener?.onHead(head, (bytes) => channel.reportRead(bytes))
   })
   return channel
 }

@@ -214,7 +214,9 @@ test('there is no pass without the check of the exercise, or with an unsupported
   expect(decide({ program: { omittedChecks } })).toBe('withheld: check')
   expect(decide({ checks: others })).toBe('withheld: check')
   expect(decide({ checks: [{ ...own!, judged: false, held: false }] })).toBe('withheld: check')
-  expect(decide({ faults: [{ kind: 'stop', target: 'order#2', atMs: 1 }] })).toBe('withheld: fault')
+  const atEvent: Fault = { kind: 'crash', target: 'order#2', when: { event: 9 } }
+  expect(decide({ faults: [atEvent] })).toBe('withheld: fault')
+  expect(decide({ program: { ignoresDatabase: true } })).toBe('withheld: start')
 })
 
 test('a suspended check applies only if the lab approves it and its solution passes it', () => {

@@ -113,11 +113,11 @@ function explainInterruption({ run, reference }: TrialFacts): WithheldVerdict | 
   }
 }
 
-/** A program has its own clock, receives no SIGTERM, and has other calls than the lab's service. */
+/** A program has its own clock, and other calls than the lab's service. */
 function isUnsupported(fault: Fault, service: string): boolean {
   if (!('target' in fault) || getServiceOfInstance(fault.target) !== service) return false
   if (fault.kind === 'crash') return 'call' in fault.when || 'event' in fault.when
-  return fault.kind === 'skew' || fault.kind === 'stop'
+  return fault.kind === 'skew'
 }
 
 /** Returns why nothing in the run can be trusted. */
@@ -127,6 +127,12 @@ function findObstacle(facts: TrialFacts): WithheldVerdict | undefined {
   if (interrupted !== undefined) return interrupted
   if (run.program === undefined || run.timing === undefined || run.error !== null)
     return withhold('run', 'The run did not finish.', run.error?.message ?? 'Run it again.')
+  if (run.program.ignoresDatabase)
+    return withhold(
+      'start',
+      "The program did not connect to Orrery's database, so it may have used another one.",
+      'Connect to DATABASE_URL at startup, and make sure that no file, such as .env, overrides it.',
+    )
   const fault = run.faults.find((it) => isUnsupported(it, service))
   if (fault !== undefined) {
     const reason = 'Orrery cannot apply this fault to an outside program.'

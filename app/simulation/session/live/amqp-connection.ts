@@ -12,7 +12,7 @@ import {
 } from './outside-connection.ts'
 
 const deliveryMethods = ['basic.deliver', 'basic.get-ok']
-const workMethods = ['basic.publish', 'basic.ack', 'basic.nack', 'basic.reject']
+const answerMethods = ['basic.ack', 'basic.nack', 'basic.reject']
 
 /** Returns a line for the activity list if the broker delivers a message or refuses a command. */
 function describeAnswer({ method }: AmqpCommand): string | undefined {
@@ -58,7 +58,8 @@ export function openAmqpConnection(context: ConnectionContext): OutsideConnectio
       sim.enter(instance, 0, 0)
       for (const { method } of parser.push(bytes)) {
         isClosing ||= method.name === 'connection.close'
-        if (workMethods.includes(method.name)) process?.activity.noteWork()
+        if (answerMethods.includes(method.name)) process?.activity.noteAnswer()
+        if (method.name === 'basic.publish') process?.activity.noteWork()
         if (method.name === 'basic.consume')
           context.notify(`Your program asked to consume the queue ${method.queue}.`)
         if (method.name === 'basic.publish')

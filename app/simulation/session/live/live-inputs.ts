@@ -24,6 +24,7 @@ import type {
 import type { HttpResponseMessage } from '../../../model/trace/http-message-payloads.ts'
 import { readContentType } from '../../../model/trace/rpc-rows.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
+import type { ResponseListener } from '../../engine/rpc/call-types.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { toByteString } from '../../engine/sockets/utf8.ts'
@@ -66,6 +67,12 @@ interface Client {
   answered?: AnswerPlace | undefined
 }
 
+interface OpenRequest {
+  hangUp(): void
+  /** Present once the response is streaming. */
+  reportRead?: (bytes: number) => void
+}
+
 export interface LiveScenario {
   readonly endMs: number
   /** Each call returns new loads, because a load can remember what it has sent. */
@@ -84,8 +91,8 @@ export class LiveInputs {
   readonly #clients = new Map<number, Client>()
   /** The client that waits for the response to a request, by the index of its input. */
   readonly #receivers = new Map<number, number>()
-  /** Closes the connection of each response that is streaming, by the index of its input. */
-  readonly #streams = new Map<number, () => void>()
+  /** The requests whose responses have not ended, by the index of their inputs. */
+  readonly #requests = new Map<number, OpenRequest>()
   readonly #activity: LiveActivity[] = []
   readonly #answers = new AnswerLog()
   /** Null while a recording is repeated. */
@@ -139,6 +146,11 @@ export class LiveInputs {
     if (client !== undefined) this.#receivers.set(index, client)
   }
 
+  /** Returns the index of the request for whose response a client waits. */
+  findRequest(client: number | undefined): number | undefined {
+    return [...this.#receivers].find(([, receiver]) => receiver === client)?.[0]
+  }
+
   /** Marks the run as live, so that it keeps what its clients must receive. */
   collectOutput(): void {
     this.#output = { messages: [], answers: [], activity: [] }
@@ -181,6 +193,8 @@ export class LiveInputs {
       case 'ready':
       case 'exit':
       case 'reply':
+      case 'chunk':
+      case 'end':
       case 'call':
       case 'abort':
         this.#applyToProgram(input, index)
@@ -192,7 +206,10 @@ export class LiveInputs {
         this.#open(input, index)
         break
       case 'leave':
-        this.#streams.get(input.input)?.()
+        this.#requests.get(input.input)?.hangUp()
+        break
+      case 'read':
+        this.#requests.get(input.input)?.reportRead?.(input.bytes)
         break
       case 'cancel':
         this.#clients.get(input.connection)?.connection?.cancel?.()
@@ -211,7 +228,7 @@ export class LiveInputs {
         this.#list('traffic', '', '')
         break
       case 'stop':
-        for (const hangUp of this.#streams.values()) hangUp()
+        for (const request of this.#requests.values()) if (request.reportRead) request.hangUp()
         for (const id of this.#clients.keys()) this.#hangUp(id, 'the live run has ended')
     }
   }
@@ -234,7 +251,7 @@ export class LiveInputs {
   #applyToProgram(input: ProgramInput, index: number): void {
     const title = input.kind === 'call' ? `${input.request.method} ${input.request.path}` : ''
     this.#recordAnswer(index, 0, this.#locate(title))
-    this.program?.apply(input, (outcome) => {
+    this.program?.apply(input, this.#createResponseListener(index), (outcome) => {
       const { status, body } = outcome as { status: unknown; body?: string }
       this.#recordAnswer(index, extendHash(0, `${status} ${body}`), this.#locate(title))
       this.#respond(index, outcome)
@@ -245,6 +262,26 @@ export class LiveInputs {
     const client = this.#receivers.get(index)
     if (client !== undefined) this.#output?.messages.push([client, message])
     this.#receivers.delete(index)
+    this.#requests.delete(index)
+  }
+
+  #createResponseListener(
+    index: number,
+    onHead?: (head: HttpResponseMessage) => void,
+  ): ResponseListener {
+    const sendPart = (part: Omit<ResponsePart, 'partOf'>): void => {
+      const client = this.#receivers.get(index)
+      if (client !== undefined) this.#output?.messages.push([client, { partOf: index, ...part }])
+    }
+    return {
+      onSent: (hangUp) => this.#requests.set(index, { hangUp }),
+      onHead: (head, reportRead) => {
+        this.#requests.get(index)!.reportRead = reportRead
+        onHead?.(head)
+        sendPart({ head })
+      },
+      onChunk: (bytes) => sendPart({ bytes: toByteString(bytes) }),
+    }
   }
 
   #send(input: UserInput, index: number): void {
@@ -255,7 +292,6 @@ export class LiveInputs {
       { status, rpcStatus, body, event }: InputResponse,
       http?: HttpResponseMessage,
     ): void => {
-      this.#streams.delete(index)
       this.#update({
         ...entry,
         event,
@@ -266,20 +302,12 @@ export class LiveInputs {
       this.#recordAnswer(index, extendHash(0, `${status} ${body}`), this.#locate(title))
       this.#respond(index, http ?? { status, body })
     }
-    const sendPart = (part: Omit<ResponsePart, 'partOf'>): void => {
-      const client = this.#receivers.get(index)
-      if (client !== undefined) this.#output?.messages.push([client, { partOf: index, ...part }])
-    }
-    this.#sender.send({ input, event: 0 }, onResponse, {
-      onHead: (head, hangUp) => {
-        this.#streams.set(index, hangUp)
-        // The status of an RPC follows its last message.
-        if (!hasEnvelopes(readContentType(head)))
-          this.#update({ ...entry, status: String(head.status) })
-        sendPart({ head })
-      },
-      onChunk: (bytes) => sendPart({ bytes: toByteString(bytes) }),
+    const listener = this.#createResponseListener(index, (head) => {
+      // The status of an RPC follows its last message.
+      if (!hasEnvelopes(readContentType(head)))
+        this.#update({ ...entry, status: String(head.status) })
     })
+    this.#sender.send({ input, event: 0 }, onResponse, listener)
   }
 
   #open(
@@ -296,6 +324,7 @@ export class LiveInputs {
     if (processId !== undefined && process === undefined) return
     const client: Client = { protocol, process, title: to, hash: 0 }
     process?.activity.beginWait(client, process.instance, protocol !== 'amqp')
+    if (protocol === 'sql') process?.activity.noteDatabaseConnection()
     this.#clients.set(id, client)
     this.#recordAnswer(index, 0, this.#locate(to))
     client.connection = connectors[protocol]({

@@ -25,6 +25,8 @@ export class ProgramActivity {
   readonly #stalledRequests = new Set<string>()
   #abandonedRequests = 0
   #refusedFeature: string | undefined
+  #hasConnectedToDatabase = false
+  #answerCount = 0
   #workCount = 0
   #progressUs = 0
 
@@ -48,6 +50,25 @@ export class ProgramActivity {
   noteWork(): void {
     this.#workCount++
     this.noteProgress()
+  }
+
+  /** The program has responded to a request, or has settled a message. */
+  noteAnswer(): void {
+    this.#answerCount++
+    this.noteWork()
+  }
+
+  noteDatabaseConnection(): void {
+    this.#hasConnectedToDatabase = true
+  }
+
+  get #ignoresDatabase(): boolean {
+    return !this.#hasConnectedToDatabase && Boolean(this.#instances[0]?.service.database)
+  }
+
+  /** Whether the run must stop, because its traffic may be going into a real database. */
+  get worksWithoutDatabase(): boolean {
+    return this.#ignoresDatabase && this.#answerCount >= programLimits.answersWithoutDatabase
   }
 
   noteReceivedWork(): void {
@@ -133,6 +154,7 @@ export class ProgramActivity {
       hasStalledCaller: this.#stalledRequests.size > 0,
       crashPointCounts,
       ...(refusedFeature !== undefined && { refusedFeature }),
+      ...(this.#ignoresDatabase && { ignoresDatabase: true }),
     }
   }
 }

@@ -4,7 +4,7 @@
  * its process is killed, so nothing that the process sends in between has an effect.
  */
 import { stringifyLosslessJson } from '../../../analysis/formats/lossless-json.ts'
-import type { ProcessCommand } from '../../../model/protocol/program-types.ts'
+import { type ProcessCommand, programLimits } from '../../../model/protocol/program-types.ts'
 import type { ProgramInput } from '../../../model/sdk/orrery.d.ts'
 import {
   findHttpResponse,
@@ -18,17 +18,26 @@ import {
 import { getTableOwnerName } from '../../engine/database-interface.ts'
 import { crashInstance } from '../../engine/faults/crash.ts'
 import type { RpcCall, ServiceInstance } from '../../engine/instances/instance.ts'
+import { stopInstance } from '../../engine/instances/launch-and-drain.ts'
+import { bodySource, findBodySource } from '../../engine/rpc/body-types.ts'
+import type { ResponseListener } from '../../engine/rpc/call-types.ts'
 import { findHttpCall } from '../../engine/rpc/client-disconnect.ts'
+import { StreamedRequestBody } from '../../engine/rpc/streamed-messages.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { toByteString } from '../../engine/sockets/utf8.ts'
 import { AbortController } from '../../platform/globals/abort.ts'
 import { getRouteNamer } from '../../platform/sdk/fetch.ts'
 import { type CallFunction, createRpcBindings } from '../../platform/sdk/rpc.ts'
 import type { HandleFunction } from '../../platform/sdk/serve.ts'
 import { findTargetService } from '../inputs/input-context.ts'
 import { ProgramActivity } from './program-activity.ts'
+import { relayToProgram, StreamedReply } from './program-streams.ts'
 
 type Input<Kind extends ProgramInput['kind']> = Extract<ProgramInput, { kind: Kind }>
+
+const badRequest = { protocol: httpProtocol, status: 400, headers: {} }
+const largeUploadRefusal = `A streamed request to a program can have at most ${programLimits.uploadBytes >> 20} MB.`
 
 /** A request that a process has received and not answered. */
 interface OpenRequest {
@@ -38,6 +47,9 @@ interface OpenRequest {
   readonly signature: string
   /** Is null if the client is known to have stopped waiting, as for a delayed request. */
   awaitedCall: RpcCall | null
+  readonly upload: StreamedRequestBody | undefined
+  /** Present once the process has begun to stream its response. */
+  reply?: StreamedReply
   respond(response: object): void
 }
 
@@ -53,6 +65,8 @@ interface StandIn extends ProgramProcess {
   readonly call: CallFunction
   readonly requests: Map<number, OpenRequest>
   readonly calls: Map<number, AbortController>
+  /** What the parent has last been told. */
+  isPaused: boolean
   becomeReady(): void
 }
 
@@ -73,14 +87,23 @@ export class ProgramService {
   }
 
   get hasCommands(): boolean {
-    return this.#commands.length > 0 || [...this.#running].some(({ instance }) => !instance.alive)
+    const hasChanged = ({ instance, isPaused }: StandIn): boolean =>
+      !instance.alive || instance.paused !== isPaused
+    return this.#commands.length > 0 || [...this.#running].some(hasChanged)
   }
 
   takeCommands(): ProcessCommand[] {
-    const ended = [...this.#running].filter(({ instance }) => !instance.alive)
-    for (const process of ended) this.#running.delete(process)
-    const kills = ended.map(({ id }): ProcessCommand => ({ kind: 'kill', process: id }))
-    return [...this.#commands.splice(0), ...kills]
+    const commands = this.#commands.splice(0)
+    for (const process of this.#running) {
+      const { id, instance, isPaused } = process
+      process.isPaused = instance.paused
+      if (!instance.alive) {
+        this.#running.delete(process)
+        commands.push({ kind: 'kill', process: id })
+      } else if (instance.paused !== isPaused)
+        commands.push({ kind: isPaused ? 'resume' : 'pause', process: id })
+    }
+    return commands
   }
 
   /** Returns undefined if the process has crashed. */
@@ -100,13 +123,13 @@ export class ProgramService {
       call: $call as CallFunction,
       requests: new Map(),
       calls: new Map(),
+      isPaused: false,
       becomeReady() {},
       run(task) {
         if (!instance.paused) task()
         else sim.scheduler.add(sim.now, ScheduledActionCode.callback, instance, task, null, 0, 0)
       },
     }
-    instance.service.takesWholeBodies = true
     this.#processes.push(process)
     this.#running.add(process)
     this.activity.noteStart(instance)
@@ -114,7 +137,14 @@ export class ProgramService {
     handle(0, httpHandlerMethod, (message, caller) => this.#forward(process, message, caller!))
     for (const name of this.#handlers)
       handle(0, name, (payload, caller) => this.#forwardCall(process, name, payload, caller!))
-    instance.onClientDisconnect = () => this.#noteTimeouts(process)
+    instance.onClientDisconnect = (caller) => {
+      this.#noteTimeouts(process)
+      for (const [call, open] of process.requests) {
+        if (open.caller !== caller) continue
+        open.upload?.abort()
+        if (open.reply !== undefined) this.#hangUp(process, call)
+      }
+    }
     const { env = {}, database } = instance.service
     this.#commands.push({
       kind: 'start',
@@ -147,6 +177,10 @@ export class ProgramService {
 
   #forward(process: StandIn, message: unknown, caller: object): Promise<object> {
     if (!isHttpRequest(message)) throw new TypeError('The program accepts only HTTP requests.')
+    const source = findBodySource(message)
+    const upload = source instanceof StreamedRequestBody ? source : undefined
+    // The duplicate of a streamed request has no body.
+    if (message.isStreamed && upload === undefined) return Promise.resolve(badRequest)
     const { span, request } = this.#sim
     const call = ++this.#lastRequest
     this.activity.noteReceivedWork()
@@ -154,8 +188,31 @@ export class ProgramService {
     this.#commands.push({ kind: 'request', process: process.id, call, message: copy })
     const signature = JSON.stringify([message.method, message.path, message.body])
     const awaitedCall = findAwaitedCall(process.instance, span)
-    const open = { caller, span, request, signature, awaitedCall }
-    return new Promise((respond) => process.requests.set(call, { ...open, respond }))
+    const open = { caller, span, request, signature, awaitedCall, upload }
+    return new Promise((respond) => {
+      process.requests.set(call, { ...open, respond })
+      upload?.accept(findHttpCall(process.instance, caller)!)
+      if (upload !== undefined) this.#forwardUpload(process, call, upload)
+    })
+  }
+
+  #forwardUpload(process: StandIn, call: number, upload: StreamedRequestBody): void {
+    let totalBytes = 0
+    upload.resume({
+      onChunk: (bytes) => {
+        if (!process.requests.has(call)) return false
+        totalBytes += bytes.length
+        if (totalBytes > programLimits.uploadBytes) {
+          this.activity.noteRefusal(largeUploadRefusal)
+          return false
+        }
+        const chunk = { process: process.id, call, bytes: toByteString(bytes) }
+        this.#commands.push({ kind: 'chunk', ...chunk })
+        return true
+      },
+      onEnd: () => this.#commands.push({ kind: 'end', process: process.id, call }),
+      onError: () => this.#hangUp(process, call),
+    })
   }
 
   /** A request still reaches the program after its timeout, as it would through a proxy. */
@@ -167,8 +224,18 @@ export class ProgramService {
     }
   }
 
-  /** `respond` receives the outcome of a call that the process makes. */
-  apply(input: ProgramInput, respond: (outcome: object) => void): void {
+  /** Closes the connection of a streamed request or response whose client has gone. */
+  #hangUp({ id, requests }: StandIn, call: number): void {
+    const open = requests.get(call)
+    if (open === undefined) return
+    requests.delete(call)
+    open.reply?.abandon()
+    open.respond(badRequest)
+    this.#commands.push({ kind: 'hangUp', process: id, call })
+  }
+
+  /** `listener` and `respond` receive the parts and the outcome of a call of the process. */
+  apply(input: ProgramInput, listener: ResponseListener, respond: (outcome: object) => void): void {
     const process = this.find(input.process) as StandIn | undefined
     process?.run(() => {
       const sim = this.#sim
@@ -176,13 +243,19 @@ export class ProgramService {
       switch (input.kind) {
         case 'ready':
           this.activity.noteProgress()
+          process.instance.onSigterm = () =>
+            this.#commands.push({ kind: 'terminate', process: process.id })
           return process.becomeReady()
         case 'exit':
+          if (process.instance.isLeaving) return stopInstance(sim, process.instance, input.reason)
           return crashInstance(sim, process.instance, input.reason, -1)
         case 'reply':
           return this.#reply(process, input)
+        case 'chunk':
+        case 'end':
+          return this.#continueReply(process, input)
         case 'call':
-          return this.#call(process, input, respond)
+          return this.#call(process, input, listener, respond)
         case 'abort':
           // A program usually closes its connection because of a timeout.
           return process.calls.get(input.call)?.abort({ name: 'TimeoutError' })
@@ -190,23 +263,53 @@ export class ProgramService {
     })
   }
 
-  #reply(process: StandIn, { call, response }: Input<'reply'>): void {
+  #reply(process: StandIn, { call, response, isStreamed }: Input<'reply'>): void {
     const { instance, requests } = process
     const open = requests.get(call)
     if (open === undefined) return
     this.#noteTimeouts(process)
     if (open.awaitedCall !== null) this.activity.noteTimelyResponse(open.signature)
-    requests.delete(call)
-    this.#sim.enter(instance, open.span, open.request)
-    if (response !== undefined) {
-      this.activity.noteWork()
-      open.respond({ protocol: httpProtocol, ...response })
-    } else if (findHttpCall(instance, open.caller) !== null)
-      this.#sim.processes.closeHttpRequest(instance, open.caller)
-    else open.respond({ protocol: httpProtocol, status: 502, headers: {} })
+    const sim = this.#sim
+    sim.enter(instance, open.span, open.request)
+    if (response === undefined) {
+      requests.delete(call)
+      if (findHttpCall(instance, open.caller) !== null)
+        sim.processes.closeHttpRequest(instance, open.caller)
+      else open.respond({ protocol: httpProtocol, status: 502, headers: {} })
+      open.reply?.abandon()
+      return
+    }
+    this.activity.noteAnswer()
+    const head = { protocol: httpProtocol, ...response } as HttpResponseMessage
+    if (!isStreamed) {
+      requests.delete(call)
+      open.respond(head)
+      return
+    }
+    open.reply = new StreamedReply({ sim, instance }, open.caller, head, open.respond)
+    // A service that leaves a stream has not timed out, whereas a load waits for its end.
+    if (open.reply.hasSentHead && open.awaitedCall?.from) open.awaitedCall = null
+    if (open.reply.isTooLate) this.#hangUp(process, call)
   }
 
-  #call(process: StandIn, input: Input<'call'>, respond: (outcome: object) => void): void {
+  #continueReply({ instance, requests }: StandIn, input: Input<'chunk' | 'end'>): void {
+    const open = requests.get(input.call)
+    if (open?.reply === undefined) return
+    this.#sim.enter(instance, open.span, open.request)
+    if (input.kind === 'chunk') open.reply.write(input)
+    else {
+      requests.delete(input.call)
+      this.activity.noteProgress()
+      open.reply.end()
+    }
+  }
+
+  #call(
+    process: StandIn,
+    input: Input<'call'>,
+    listener: ResponseListener,
+    respond: (outcome: object) => void,
+  ): void {
     const { instance, calls } = process
     const { to, call, request } = input
     const service = findTargetService(this.#sim, to)
@@ -223,9 +326,23 @@ export class ProgramService {
       this.activity.endWait(controller)
       respond(outcome)
     }
+    const run = (task: () => void): void => {
+      if (!instance.alive) return
+      process.run(() => {
+        this.#sim.enter(instance, 0, 0)
+        task()
+      })
+    }
     const onResult = (value: unknown): void => {
       this.activity.noteNewConnection(instance, `http://${to}`)
-      finish(isSdkCall ? { status: 'ok', body: JSON.stringify(value) } : (value as object))
+      const source = findBodySource(value)
+      if (isSdkCall) finish({ status: 'ok', body: JSON.stringify(value) })
+      else if (source === undefined) finish(value as object)
+      else {
+        const { [bodySource]: _, ...head } = value as HttpResponseMessage & { [bodySource]: object }
+        this.activity.endWait(controller)
+        relayToProgram({ head, source, listener, run, finish })
+      }
     }
     const onFailure = (error: { code?: string; message?: string; cause?: Error }): void => {
       const { code, cause = error } = error
