@@ -8,6 +8,7 @@ import type { PooledConnection } from './pooled-connection.ts'
 
 /** A wait or transaction that has lasted this long at the end of a run is considered stuck. */
 const stuckUs = 1_000_000
+const listenWarning = 'db does not report notifications. Send LISTEN through a pg client instead.'
 
 interface DatabaseAtEnd<J extends DatabaseJob> {
   /** The pools of `db`. */
@@ -23,6 +24,7 @@ export class DatabaseWarningCollector<J extends DatabaseJob> {
   recordExecuted(job: J): void {
     if (job.error !== null) return
     for (const message of findSqlWarnings(job)) this.warn(job, message)
+    if (!job.session.isDriver && /^\s*listen\b/i.test(job.sql)) this.warn(job, listenWarning)
   }
 
   /** Records a warning once for each line. */
