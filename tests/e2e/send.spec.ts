@@ -49,6 +49,24 @@ test('inputs are answered, saved, and sent again after an edit', async ({ orrery
   await expect(inputs).toHaveCount(0)
 })
 
+test('an outside credential becomes a placeholder before it is stored', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox?variant=pattern&layout=explore')
+  const panes = new AppPageObject(page)
+  const line = page.getByRole('form', { name: 'Input' }).getByRole('textbox').first()
+  await page.getByRole('button', { name: 'Go live' }).waitFor()
+  await panes.run()
+  await panes.show('Code')
+  await page.getByRole('tab', { name: 'Send' }).click()
+  await line.fill("curl 'localhost:3000/ping?key=REAL-one' -H 'Authorization: Bearer REAL-two'")
+  await line.press('Enter')
+  await expect(page.getByText('The value of key, authorization was replaced')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Response' })).toContainText('404 Not Found')
+  await expect(line).toHaveValue(/^GET \/ping\?key=placeholder-\w+$/)
+  const file = path.join(orrery.dataFolder, 'inputs.jsonl')
+  await expect(() => expect(readFileSync(file, 'utf8')).toContain('Bearer placeholder-')).toPass()
+  expect(readFileSync(file, 'utf8')).not.toContain('REAL')
+})
+
 test('after a Send, the playhead follows the retries, and the SQL console is current', async ({
   orrery,
 }) => {
