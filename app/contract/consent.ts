@@ -48,4 +48,14 @@ export const consentMethods = {
     result: z.object({}),
     says: 'Approves the code with these hashes from `reviewCode`. Until then, calls that would run it fail with `consent`.',
   },
+  hasUnconfirmedCode: {
+    params: z.strictObject({}),
+    result: z.object({ isUnconfirmed: z.boolean() }),
+    says: 'Returns whether the app found code in a data folder without a `consent` folder. That code needs approval until `confirmOwnCode` says that it is the user’s own.',
+  },
+  confirmOwnCode: {
+    params: z.strictObject({ isOwn: z.boolean() }),
+    result: z.object({}),
+    says: 'Records whether that code is the user’s own. Only the first answer counts.',
+  },
 }

@@ -46,8 +46,12 @@ function launch(): void {
   client = createApiClient(connectInMemory(app.host))
 }
 
-/** Starts the app on a data folder from a version that had no consent records. */
 async function start(data: Readonly<Record<string, string>> = {}): Promise<void> {
+  await startWithoutRecords(data)
+  await client.confirmOwnCode({ isOwn: true })
+}
+
+async function startWithoutRecords(data: Readonly<Record<string, string>>): Promise<void> {
   fixture = startTestOrrery()
   await fixture.app.close()
   rmSync(fixture.dataFolder, { recursive: true })
@@ -371,6 +375,31 @@ describe('imported labs', () => {
     expect((await client.catalogue()).labs.map(({ id }) => id)).toEqual(['queue', lab])
     await run()
     expect(wasSent('FOREIGN')).toBe(false)
+  })
+})
+
+describe('a data folder without a consent folder', () => {
+  const code = { 'order.ts': `${foreign} // card` }
+  const places = [{ lab: 'my-outbox' }, { variant: 'mine' }, { code }]
+  const isAsking = async () => (await client.hasUnconfirmedCode({})).isUnconfirmed
+
+  test.each([true, false])('asks until it is told whether the code is own: %s', async (isOwn) => {
+    await startWithoutRecords({})
+    expect(await isAsking()).toBe(false)
+    await restart(() => {
+      rmSync(path.join(fixture.dataFolder, 'consent'), { recursive: true })
+      write(labFiles({ 'lab.ts': `${foreign} // lab` }))
+      write({ 'workspace/outbox/order.ts': foreign, 'cards.jsonl': cardLine({ code }) })
+    })
+    for (const params of places) await expectBlocked(params)
+    await restart()
+    expect(await isAsking()).toBe(true)
+    await client.confirmOwnCode({ isOwn })
+    await client.confirmOwnCode({ isOwn: true })
+    await restart()
+    expect(await isAsking()).toBe(false)
+    for (const params of places) await (isOwn ? run : expectBlocked)(params)
+    expect(wasSent('FOREIGN')).toBe(isOwn)
   })
 })
 

@@ -57,6 +57,8 @@ export class ConsentManager {
   readonly #evaluated = new Set<string>()
   #shippedHashes: ReadonlySet<string> | null = null
   #isDirty = false
+  /** The code of a data folder without a consent folder, until the user says whose it is. */
+  #unconfirmed: readonly ConsentCodeSource[] = []
 
   constructor(dataFolder: string, shippedLabs: ShippedLabs, broadcast: EmitApiEvent) {
     this.#dataFolder = dataFolder
@@ -67,12 +69,15 @@ export class ConsentManager {
       return
     }
     this.#records = { trusted: new Set(), pending: new Set(), restricted: new Set() }
-    this.#isDirty = true
+    // Without the records, the user's code cannot be told apart from imported code.
     if (records === 'first-start') {
-      for (const { text } of readCodeSources(dataFolder, ['runs']))
-        this.#trust(hashCodeForConsent(text))
+      const found = readCodeSources(dataFolder, [...userCodePaths, 'backups', 'runs'])
+      this.#unconfirmed = found.filter(({ text }) => !this.#isTrusted(text))
+      for (const source of this.#unconfirmed) this.#markPending(source)
+      // The records are not written yet, so the next start repeats an unanswered question.
+      this.#isDirty = !this.hasUnconfirmedCode
     } else {
-      // Without the records, the user's code cannot be told apart from imported code.
+      this.#isDirty = true
       backUpConsentRecords(dataFolder)
       for (const source of readCodeSources(dataFolder, [...userCodePaths, 'backups']))
         this.#markPending(source)
@@ -89,6 +94,10 @@ export class ConsentManager {
   /** False if no code at all awaits approval, which lets callers skip reading files. */
   get hasPending(): boolean {
     return this.#records.pending.size + this.#records.restricted.size > 0
+  }
+
+  get hasUnconfirmedCode(): boolean {
+    return this.#unconfirmed.length > 0
   }
 
   // ---- Code that arrives from outside ------------------------------------------------------
@@ -133,6 +142,17 @@ export class ConsentManager {
   approve(hashes: readonly string[]): void {
     for (const hash of hashes) if (this.#records.pending.has(hash)) this.#trust(hash)
     this.#save('The approval lasts only until Orrery is closed')
+  }
+
+  /** If the code is not the user's own, it needs approval like imported code. */
+  confirmOwnCode(isOwn: boolean): void {
+    for (const { text, location } of isOwn ? this.#unconfirmed : []) {
+      this.#trust(hashCodeForConsent(text))
+      if (location !== null) this.#release(location)
+    }
+    this.#isDirty ||= this.hasUnconfirmedCode
+    this.#unconfirmed = []
+    this.#saveIfPossible()
   }
 
   /** Remembers the code of a run that the user saves, so that the replay opens without a prompt. */

@@ -56,6 +56,11 @@ export function createConsentHandlers(
         ],
       }
     },
+    hasUnconfirmedCode: () => ({ isUnconfirmed: consent.hasUnconfirmedCode }),
+    confirmOwnCode: ({ isOwn }) => {
+      consent.confirmOwnCode(isOwn)
+      return {}
+    },
     approveCode: async ({ lab: id, hashes }) => {
       await labService.lab(id)
       try {

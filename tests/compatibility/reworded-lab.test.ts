@@ -1,4 +1,5 @@
 /** The data that release 57951d8 stored carries over when every text that identified it changes. */
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -63,6 +64,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 function createDataFolder(): string {
   const folder = mkdtempSync(path.join(root, 'data-'))
   for (const name of userFiles) writeFile(path.join(folder, name), sample[name]!)
+  adoptDataFolder(folder)
   return folder
 }
 

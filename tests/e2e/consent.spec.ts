@@ -185,3 +185,21 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await expect(panes.bar.getByText('Replay', { exact: true })).toBeVisible(longTimeout)
   })
 })
+
+test('consent: the app asks once about code without a consent folder', async ({ orrery }) => {
+  orrery.adoptsDataFolder = false
+  orrery.preferExplore()
+  const source = path.join(e2eRepositoryRoot, 'patterns/retry')
+  const lab = path.join(orrery.dataFolder, 'labs/my-retry')
+  cpSync(source, lab, { recursive: true })
+  writeFileSync(path.join(lab, 'services/shop.ts'), foreignShop)
+  const page = await orrery.open('#my-retry')
+  const dialog = page.getByRole('dialog', { name: 'Is the code in this data folder your own?' })
+  await expect(dialog.getByRole('button', { name: 'Review it first' })).toBeFocused()
+  const loaded = page.waitForEvent('load')
+  await dialog.getByRole('button', { name: 'It is all my own' }).click()
+  await loaded
+  await new AppPageObject(page).run()
+  await expect(dialog).toBeHidden()
+  await expect(getApprovalBar(page)).toBeHidden()
+})

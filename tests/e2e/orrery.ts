@@ -1,4 +1,5 @@
 /** The interface that the specs use, whether Orrery runs on the desktop or in a browser. */
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -36,6 +37,8 @@ export abstract class OrreryTestApp {
   /** A temporary folder for the test's files. It contains the data folder. */
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-e2e-'))
   readonly dataFolder = path.join(this.folder, 'data')
+  /** If true, the code that a test puts into the data folder counts as the user's own. */
+  adoptsDataFolder = true
   readonly #outgoingFile = path.join(this.folder, 'outgoing.txt')
 
   /**
@@ -72,7 +75,9 @@ export abstract class OrreryTestApp {
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
+  /** Also prepares the data folder, because every start needs an environment. */
   protected createEnvironment({ env, isCold = true }: StartOptions): Record<string, string> {
+    if (this.adoptsDataFolder) adoptDataFolder(this.dataFolder)
     return {
       ...(process.env as Record<string, string>),
       ORRERY_OUTGOING: this.#outgoingFile,

@@ -1,4 +1,5 @@
 /** Each exercise that declares `editable` has its own saved answer in the app. */
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -26,6 +27,7 @@ beforeAll(() => writeFiles(path.join(root, 'patterns', lab), createPaymentLabFol
 function openApp(files: Readonly<Record<string, string>> = {}) {
   const dataFolder = mkdtempSync(path.join(root, 'data-'))
   writeFiles(dataFolder, files)
+  adoptDataFolder(dataFolder)
   const app = startBackend({
     version: '0.0.0',
     host: 'node',

@@ -12,6 +12,7 @@ import { hashCodeForConsent, readConsentRecords } from '../consent-records.ts'
 import { defaultDataFolder } from '../data-folder.ts'
 import { listLabIds, readLabFiles } from '../read-labs.ts'
 import { UsageError } from './args/usage-error.ts'
+import { escapeControlCharacters } from './output/input-report.ts'
 import type { ReplayPlan } from './plan-replay.ts'
 import type { CliCommandContext } from './resolve-run-arguments.ts'
 
@@ -74,9 +75,10 @@ const maxNamedFiles = 5
 export async function requestApproval(file: string, names: readonly string[]): Promise<void> {
   const others = names.length - maxNamedFiles
   const listed = others > 0 ? [...names.slice(0, maxNamedFiles), `${others} more`] : names
-  const warning =
+  const warning = escapeControlCharacters(
     `${file} contains code that you have not approved: ${formatList(listed)}. ` +
-    'The code can do anything that your own programs can do.'
+      'The code can do anything that your own programs can do.',
+  )
   if (!isatty(0) || !isatty(2))
     throw new UsageError(`${warning} Read it in the file. To run it, add --approve-code.`)
   const answer = await ask(`${warning}\nRun it? [y/N] `)

@@ -19,6 +19,7 @@ import { AnswerBar } from '../../screens/solve/AnswerBar.tsx'
 import { NewFlashcardDialog } from '../../screens/study/NewFlashcardDialog.tsx'
 import { CodeBackupsDialog } from '../../workspace/backups/CodeBackupsDialog.tsx'
 import { ConsentBar } from '../../workspace/consent/ConsentBar.tsx'
+import { OwnCodeDialog } from '../../workspace/consent/OwnCodeDialog.tsx'
 import { CustomizeLabButton, NewLabButton } from '../../workspace/custom-labs/CustomLabButtons.tsx'
 import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
@@ -65,6 +66,7 @@ export function AppWindow() {
       <div className="app">
         <TopBar />
         <ConsentBar />
+        <OwnCodeDialog />
         <StartingCodeBar />
         <ReplayStatusBar />
         <AnswerBar />
