@@ -8,6 +8,6 @@ export function measure(): Sample {
   timeCommand('challenge', 'reference', ...design)
   return {
     run: median([1, 2, 3].map(() => timeCommand('run', 'circuit-breaker'))),
-    submit: timeCommand('challenge', 'submit', ...design, '--fail-on-violation'),
+    submit: timeCommand('challenge', 'submit', ...design),
   }
 }

@@ -15,7 +15,7 @@ function timeOnCommandLine({ lab, exercise, code }: Answer): number {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
     writeFileSync(path.join(folder, file), text)
   }
-  return timeCommand('exercise', lab, exercise, '--code', folder, '--fail-on-violation')
+  return timeCommand('exercise', lab, exercise, '--code', folder)
 }
 
 export async function measure(): Promise<Sample> {

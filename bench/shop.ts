@@ -8,7 +8,7 @@ import type { Sample } from './suites.ts'
 function timeExample(name: string): number {
   const folder = createTemporaryFolder()
   timeCommand('board', 'new', folder, '--example', name)
-  return timeCommand('board', 'test', folder, '--fail-on-violation')
+  return timeCommand('board', 'test', folder)
 }
 
 export function measure(): Sample {
@@ -16,7 +16,7 @@ export function measure(): Sample {
   const design = [id, createTemporaryFolder(), '--stage', String(spec.stages.length)]
   timeCommand('challenge', 'reference', ...design)
   return {
-    'submit-shop': timeCommand('challenge', 'submit', ...design, '--fail-on-violation'),
+    'submit-shop': timeCommand('challenge', 'submit', ...design),
     // A build that `--against` names can lack the examples.
     ...(existsSync('resources/challenges/own') && {
       'test-example': Math.max(...exampleNames.map(timeExample)),

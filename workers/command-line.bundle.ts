@@ -4,6 +4,7 @@ import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-proce
 import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
+import type { CliRequest } from './cli/args/parsed-command-types.ts'
 import { cliHelpText, formatCommandHelp } from './cli/args/usage.ts'
 import { executeBoardCommand } from './cli/commands/board.ts'
 import { executeChallengeCommand } from './cli/commands/challenge.ts'
@@ -38,8 +39,9 @@ export async function executeCommandLine(
   args: readonly string[],
   host: CommandLineHost,
 ): Promise<number> {
+  let request: CliRequest | undefined
   for (const stream of [process.stdout, process.stderr])
-    stream.on('error', (error) => host.exit(getStreamErrorExitCode(error, args)))
+    stream.on('error', (error) => host.exit(getStreamErrorExitCode(error, request)))
   const terminal = new Terminal(process.stdout, process.stderr, process.env)
   // A command needs only one process, so no spare is started.
   const supervisor = createSupervisor({ fork: host.fork, clock: systemClock, spares: 0, keep: 1 })
@@ -54,7 +56,8 @@ export async function executeCommandLine(
   }
   process.on('SIGINT', () => interrupt(current.work, host))
   try {
-    return await dispatch(context, args)
+    request = parseCliArguments(args)
+    return await dispatch(context, request)
   } catch (error) {
     return reportError(terminal, error)
   } finally {
@@ -62,8 +65,7 @@ export async function executeCommandLine(
   }
 }
 
-async function dispatch(context: CliCommandContext, args: readonly string[]): Promise<number> {
-  const request = parseCliArguments(args)
+async function dispatch(context: CliCommandContext, request: CliRequest): Promise<number> {
   switch (request.command) {
     case 'help':
       await context.terminal.print(
@@ -154,7 +156,9 @@ function reportError(terminal: Terminal, error: unknown): number {
  * A consumer such as `head` may close the pipe early. That is not an error, unless the exit code
  * would claim that the checks passed.
  */
-function getStreamErrorExitCode(error: NodeJS.ErrnoException, args: readonly string[]): number {
-  const reportsVerdict = args[0] === 'verify' || args.includes('--fail-on-violation')
+function getStreamErrorExitCode(error: NodeJS.ErrnoException, request?: CliRequest): number {
+  const reportsVerdict =
+    request?.command === 'verify' ||
+    (request !== undefined && 'failOnViolation' in request && request.failOnViolation)
   return error.code === 'EPIPE' && !reportsVerdict ? 0 : 1
 }

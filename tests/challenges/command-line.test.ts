@@ -52,7 +52,7 @@ test('starts a design that fails with an explanation, and never overwrites an ed
     'deliberately slow',
   )
   const { status, stdout, stderr } = run('submit', 'url-shortener', 'new design')
-  expect(status).toBe(0)
+  expect(status).toBe(3)
   expect(stderr).not.toContain('ignored')
   expect(stdout).toContain('Write the handler for shorten.')
   expect(stdout).not.toContain('Lab that teaches')
@@ -68,7 +68,7 @@ test('starts a design that fails with an explanation, and never overwrites an ed
 
 test('gives a full verdict without a server, and ignores comments', () => {
   run('reference', 'url-shortener', 'reference')
-  const { status, verdict } = submit('reference', '--fail-on-violation')
+  const { status, verdict } = submit('reference')
   expect(status).toBe(0)
   expect(verdict).toMatchObject({ passed: true, complete: true, bill: 50 })
   expect(verdict).not.toHaveProperty('error')

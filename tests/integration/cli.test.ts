@@ -311,7 +311,7 @@ describe('sweep', () => {
     const sweep = async (variant: string) => {
       const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
       const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order', '--json')
-      expect(code).toBe(0)
+      expect(code).toBe(variant === 'pattern' ? 0 : 3)
       return JSON.parse(out)
     }
     const [pattern, naive, first] = [
@@ -340,7 +340,7 @@ describe('sweep', () => {
   }, async () => {
     const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
     const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
-    expect(code).toBe(0)
+    expect(code).toBe(3)
     expect(out).toMatch(/ failed a check$/m)
     expect(out).toMatch(/^ {2}seed {9}1$/m)
     expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)

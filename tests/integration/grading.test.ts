@@ -122,7 +122,7 @@ test('grades a submission and shows the hint and solution on the command line', 
   const args = ['exercise', path.join(repositoryRoot, 'tests/fixtures', lab.id), exercise]
   const verdict = await runOrreryCli(...args, '--code', answer)
   expect(verdict).toMatchObject({
-    code: 0,
+    code: 3,
     out: expect.stringContaining('was never held'),
   })
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!

@@ -191,7 +191,8 @@ test('writes, runs, and grades the starting code on the command line', async () 
   expect((await cli('--solution')).out).toMatch(/- +\/\/ Charge here\.\n\+ +await call/)
   const run = await runOrreryCliIn(root, 'run', './payment', '--exercise', 'pay')
   expect(run.out).toContain('A confirmed order was not charged.')
-  expect(await cli('--code', 'answer', '--fail-on-violation')).toMatchObject({
+  expect((await cli('--code', 'answer', '--no-fail-on-violation')).code).toBe(0)
+  expect(await cli('--code', 'answer')).toMatchObject({
     code: 3,
     out: expect.stringMatching(/✗ Each confirmed .*\(no verdict yet\).*injected.*observed/s),
   })

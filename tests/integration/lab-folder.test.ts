@@ -77,12 +77,12 @@ test('new overwrites nothing, and types updates only the declarations', async ()
   expect(read('existing/tsconfig.json')).toBe('{}')
 })
 
-test('a lab without checks runs, but it cannot pass with --fail-on-violation', async () => {
+test('a lab without checks runs, but its sweep cannot pass', async () => {
   write('minimal', { ...minimalLab, 'services/stock.ts': service('return 1') })
   const plain = await runOrreryCliIn(path.join(cwd, 'minimal'), 'run', '.')
   expect(plain.code).toBe(0)
   expect(plain.error).toContain('services/stock.ts does not run')
-  const sweep = await orrery('sweep', 'minimal/', '--seeds', '2', '--fail-on-violation')
+  const sweep = await orrery('sweep', 'minimal/', '--seeds', '2')
   expect(sweep).toMatchObject({ code: 4, error: expect.stringContaining('No always or') })
 })
 
@@ -121,11 +121,11 @@ test('trace, sql, and compare accept a path', async () => {
   expect(JSON.parse(compared.out).divergence).not.toBeNull()
 })
 
-test('errors name the file, and an uncaught error fails a sweep only with the flag', async () => {
+test('errors name the file, and an uncaught error fails a sweep by default', async () => {
   write('broken', { ...minimalLab, 'checks.ts': checks, 'naive/api.ts': service('null.name') })
   const sweep = ['sweep', 'broken', '--variant', 'naive', '--seeds', '2']
-  expect((await orrery(...sweep)).code).toBe(0)
-  const { code, error } = await orrery(...sweep, '--fail-on-violation')
+  expect((await orrery(...sweep, '--no-fail-on-violation')).code).toBe(0)
+  const { code, error } = await orrery(...sweep)
   expect(code).toBe(1)
   expect(error).toContain('2 runs had an uncaught error: broken/naive/api.ts:3: TypeError')
   write('broken', { 'checks.ts': "\nthrow new Error('no')" })

@@ -16,7 +16,8 @@ function write(files: Record<string, string>, folder = '.') {
 
 async function runShards(command: string, total: number, folder: string) {
   for (let number = 1; number <= total; number++) {
-    const { out } = await orrery(`${command} --shard ${number}/${total} --json`)
+    const { code, out } = await orrery(`${command} --shard ${number}/${total} --json`)
+    if (command.startsWith('sweep')) expect(code).toBe(0)
     write({ [`${number}.json`]: out }, folder)
   }
 }
@@ -49,8 +50,8 @@ describe('sweep', () => {
   beforeAll(() => runShards(mix, 3, 'mix'))
 
   test('merged shards have the violations, shrunk schedules, and coverage of one sweep', async () => {
-    const whole = await orrery(`${mix} --json --fail-on-violation`)
-    const merged = await orrery('merge mix/3.json mix/1.json mix/2.json --json --fail-on-violation')
+    const whole = await orrery(`${mix} --json`)
+    const merged = await orrery('merge mix/3.json mix/1.json mix/2.json --json')
     expect(parseResult(whole.out).shrunk).toHaveLength(2)
     expect(parseResult(merged.out)).toEqual(parseResult(whole.out))
     expect([merged.code, merged.error]).toEqual([3, whole.error])
@@ -66,14 +67,15 @@ describe('sweep', () => {
     expect(merged.out).toContain('run ./counter --scenario steady')
     // Merging a sweep runs no code, so it has no run from which to draw the history.
     const withoutHistory = whole.out.replace(/^History\n.*?\n\n/ms, '')
-    expect([merged.code, omitSpeed(merged.out)]).toEqual([0, omitSpeed(withoutHistory)])
+    expect([merged.code, omitSpeed(merged.out)]).toEqual([3, omitSpeed(withoutHistory)])
   })
 
   test('a result contains no source code and survives reformatting', async () => {
     expect(read('mix/1.json')).not.toContain('handle(')
     const reversed = Object.fromEntries(Object.entries(JSON.parse(read('mix/1.json'))).reverse())
     write({ 'pretty.json': `\uFEFF${JSON.stringify(reversed, null, 2)}` })
-    expect((await orrery('merge pretty.json mix/2.json mix/3.json')).code).toBe(0)
+    expect((await orrery('merge pretty.json mix/2.json mix/3.json')).code).toBe(3)
+    expect((await orrery('merge mix --no-fail-on-violation')).code).toBe(0)
   })
 
   test('merge rejects an incomplete, inconsistent, or damaged set', async () => {

@@ -31,7 +31,7 @@ test('a file can be renamed by hand, and the report uses the new names', { timeo
       .replace('"totals"', '"Größe"')
       .replace('"ttlMs": 1500', '"ttlMs": 60000')
   const folder = await create('likes', edit)
-  const { code, out } = await runOrreryCli('board', 'test', folder, '--fail-on-violation')
+  const { code, out } = await runOrreryCli('board', 'test', folder)
   expect(code).toBe(3)
   expect(out).toContain('✗ A read of Größe is at most 2 s old.')
   expect(out).toContain('11 held, 1 broken, 0 not tested')

@@ -89,7 +89,7 @@ async function expectStarterIsJudged(cwd: string): Promise<void> {
   const { setupCommands, checkCommand } = JSON.parse(written.stdout)
   const options = { cwd: project, env: toolchainEnv }
   await run('sh', ['-c', setupCommands.join(' && ')], options)
-  const { stdout } = await run('sh', ['-c', checkCommand], options)
+  const { stdout } = await run('sh', ['-c', `${checkCommand}; test $? = 3`], options)
   expect(stdout).toMatch(/is stored, but 0 events were published/)
 }
 

@@ -66,7 +66,7 @@ export function formatStarterReadme(
     contract.provides.map(formatProvision).join('\n'),
     '## Check your program',
     ...formatCheckSteps(toolchain, checkCommand),
-    "Orrery starts the program for each run, with a new database, and injects faults. To simulate a crash, it kills the program and starts it again. If a run fails, Orrery prints the events that led to the failure, with a letter for each request. It cannot see which request caused a statement of your program, so it links them by a value that they share. Runs take real time, so a passing check can take a few minutes. Orrery's window reads the verdict from `result.json`. In a script, add `--fail-on-violation`, which gives the exit code 3 for a failure and 4 if there is no verdict.",
+    "Orrery starts the program for each run, with a new database, and injects faults. To simulate a crash, it kills the program and starts it again. If a run fails, Orrery prints the events that led to the failure, with a letter for each request. It cannot see which request caused a statement of your program, so it links them by a value that they share. Runs take real time, so a passing check can take a few minutes. Orrery's window reads the verdict from `result.json`. The exit code is 3 for a failure, and 4 if there is no verdict.",
     "`DATABASE_URL` begins with `postgresql://`, and both database URLs include the credentials. A server must listen on 127.0.0.1. The program has 60 s to start, and it must not fail clearly more requests than the lab's solution.",
     'The check needs Linux or macOS. On Windows, run Orrery and your program in WSL.',
     'The program has no sandbox. It runs with your permissions, so it can read your files and use the network.',

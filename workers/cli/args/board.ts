@@ -1,7 +1,8 @@
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
+import { failOnViolationFlags, parseFailOnViolation } from './fail-on-violation.ts'
 import { type CliFlagValues, UsageError } from './usage-error.ts'
 
-const flagsByAction = { new: ['json', 'example'], test: ['json', 'fail-on-violation'] }
+const flagsByAction = { new: ['json', 'example'], test: ['json', ...Object.keys(failOnViolationFlags)] }
 
 export interface BoardArgs {
   readonly action: keyof typeof flagsByAction
@@ -30,7 +31,7 @@ export function parseBoardArgs(
     action: name,
     folder,
     example: flagValues.get('example')?.[0] ?? null,
-    failOnViolation: flagValues.has('fail-on-violation'),
+    failOnViolation: parseFailOnViolation(flagValues, name === 'test'),
     json: flagValues.has('json'),
   }
 }

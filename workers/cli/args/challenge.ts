@@ -1,5 +1,6 @@
 import { maxChallengeSeed } from '../../../app/design/challenge/assemble-lab.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
+import { failOnViolationFlags, parseFailOnViolation } from './fail-on-violation.ts'
 import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 /** The flags that each action accepts in addition to `--json`. */
@@ -8,8 +9,8 @@ const flagsByAction = {
   show: [],
   start: ['board'],
   reference: ['stage', 'board'],
-  run: ['stage', 'trial', 'seed', 'fail-on-violation'],
-  submit: ['stage', 'fail-on-violation'],
+  run: ['stage', 'trial', 'seed', ...Object.keys(failOnViolationFlags)],
+  submit: ['stage', ...Object.keys(failOnViolationFlags)],
 } as const satisfies Record<string, readonly string[]>
 
 /** The arguments of the `challenge` command. Those that the action does not take are empty. */
@@ -57,7 +58,7 @@ export function parseChallengeArgs(
     trial,
     stage: stage === undefined ? null : parseIntegerFlag('--stage', stage, 1, 4),
     seed: parseIntegerFlag('--seed', seed, 0, maxChallengeSeed),
-    failOnViolation: flagValues.has('fail-on-violation'),
+    failOnViolation: parseFailOnViolation(flagValues, action === 'submit'),
     ...(flagValues.has('board') && { board: true }),
     json: flagValues.has('json'),
   }

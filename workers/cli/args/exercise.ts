@@ -1,3 +1,4 @@
+import { parseFailOnViolation } from './fail-on-violation.ts'
 import { parseServiceArg, type ServiceArg } from './service.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -49,14 +50,15 @@ export function parseExerciseArgs(
     const flag = `--${actions[0]}${values[actions[0]!] ?? ''}`
     throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> ${flag}.`)
   }
-  const failOnViolation = flagValues.has('fail-on-violation')
   const { service } = parseServiceArg(flagValues, [])
+  const hasAnswer = code !== null || service !== undefined
+  const failOnViolation = parseFailOnViolation(flagValues, hasAnswer)
   const save = flagValues.get('save')?.[0]
   const result = flagValues.get('result')?.[0]
   const forProgram = ['save', 'result'].find((flag) => flagValues.has(flag))
   if (forProgram !== undefined && service === undefined)
     throw new UsageError(`--${forProgram} needs a program to grade. Add --service NAME=COMMAND.`)
-  if (failOnViolation && code === null && service === undefined)
+  if (failOnViolation && !hasAnswer)
     throw new UsageError('--fail-on-violation needs an answer to grade. Add --code DIR.')
   const hints = flagValues.get('hints')?.[0]
   if (hints !== undefined && !/^[123]$/.test(hints))

@@ -1,5 +1,6 @@
 /** Defines the flags of each command. Both the parser and the usage text read these tables. */
 import { traceExportFormats } from '../../../app/analysis/formats/trace-export.ts'
+import { failOnViolationFlags } from './fail-on-violation.ts'
 import type { CliFlagTable } from './flag-definition.ts'
 import { serverFlags } from './host.ts'
 import type { CliRequest } from './parsed-command-types.ts'
@@ -33,9 +34,6 @@ export const runFlags: CliFlagTable = {
 
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
-export const failOnViolationFlag = {
-  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, step, sweep, trace, merge, exercise, challenge, and board only).',
-}
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
 const approveCodeFlag = { help: 'Run the code in a replay file without asking.' }
 
@@ -51,13 +49,13 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     watch: { help: 'Print every event while the lab runs.' },
     csv: { value: 'DIR', help: 'Also write the metrics and tables as CSV files.' },
     save: { value: 'FILE', help: 'Also save the run as a replay file (.orrery).' },
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   sweep: {
     ...runFlags,
     ...sweepFlags,
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   step: {
     ...runFlags,
@@ -70,7 +68,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     follow: { value: 'INPUT', repeats: true, help: 'Continue that list at an input (repeatable).' },
     exercise: { value: 'ID', help: 'Start from the code and the settings of this exercise.' },
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   serve: {
     ...Object.fromEntries(
@@ -84,7 +82,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     ...runFlags,
     format: { value: traceExportFormats.join('|'), help: 'Use this format (required).' },
     output: { value: 'FILE', short: 'o', help: 'Write to this file (required).' },
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   compare: {
     ...runFlags,
@@ -120,7 +118,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     hints: { value: 'N', help: "Show the first N of an incident's three hints." },
     solution: { help: "Show the solution and the answer to the exercise's question." },
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   starter: {
     language: { value: 'NAME', help: 'Use python, go, or java, or other for only the README.' },
@@ -133,12 +131,12 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     trial: { value: 'ID', help: 'Run only this trial (run only).' },
     seed: { value: 'N', help: 'Use this random seed (run only).' },
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   board: {
     example: { value: 'NAME', help: 'Start from notifications, file-sync, or likes (new only).' },
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   grade: {
     lab: { value: 'LAB', help: 'With --exercise, name the assignment. Source files need this.' },
@@ -160,7 +158,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   merge: {
     lab: { value: 'DIR', help: 'Merge the verification of the lab in this folder.' },
     json: jsonFlag,
-    'fail-on-violation': failOnViolationFlag,
+    ...failOnViolationFlags,
   },
   postgres: { json: jsonFlag },
   export: {

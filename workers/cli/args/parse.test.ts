@@ -56,6 +56,7 @@ test('uses defaults for omitted options', () => {
   expect(parseLine('sweep outbox')).toEqual({
     command: 'sweep',
     sweep: { mode: 'seeds', seeds: 200 },
+    failOnViolation: true,
     json: false,
     run,
   })
@@ -115,7 +116,11 @@ test('uses defaults for omitted options', () => {
     seeds: 20,
   })
   const all = { lab: 'outbox', exercise: null, code: 'd', show: 'task', json: false }
-  expect(parseLine('exercise outbox --code d')).toEqual({ command: 'exercise', ...all })
+  expect(parseLine('exercise outbox --code d')).toEqual({
+    command: 'exercise',
+    ...all,
+    failOnViolation: true,
+  })
   expect(parseLine('exercise outbox tidy --solution')).toMatchObject({
     exercise: 'tidy',
     show: 'solution',
@@ -142,7 +147,7 @@ describe('usage errors', () => {
   const commands =
     'the valid values are list, run, sweep, step, serve, trace, compare, replay, sql, exercise, starter, challenge, board, grade, note, verify, merge, postgres, export, new, types and patch.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --comparisons, --json, --watch, --csv, --save and --fail-on-violation'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --comparisons, --json, --watch, --csv, --save, --fail-on-violation and --no-fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],
@@ -252,4 +257,23 @@ test.each([
   'challenge submit bank design --revision current',
 ])('explains that --revision no longer exists: %s', (command) => {
   expect(() => parseCliArguments(command.split(' '))).toThrow(/one version.*Remove the option/)
+})
+
+test.each([
+  ['exercise a b --code d', true],
+  ['exercise a b --service s=true', true],
+  ['challenge submit a d', true],
+  ['board test d', true],
+  ['sweep a', true],
+  ['merge d', true],
+  ['sweep a --shard 1/2', false],
+  ['challenge run a d', false],
+  ['run a', false],
+  ['step a', false],
+  ['trace a --format csv -o f', false],
+])('the exit code of %s depends on the verdict by default: %s', (line, isDefault) => {
+  const isOn = (flag: string) => Boolean(Object(parseLine(line + flag)).failOnViolation)
+  const flags = ['', ' --fail-on-violation', ' --no-fail-on-violation']
+  expect(flags.map(isOn)).toEqual([isDefault, true, false])
+  expect(() => isOn(flags.join(''))).toThrow('cannot be used together')
 })

@@ -10,6 +10,7 @@ import { parseGradeArgs } from './grade.ts'
 import { parseHostArgs } from './host.ts'
 import type { CliRequest, RunArgs } from './parsed-command-types.ts'
 import { parsePatchArgs } from './patch.ts'
+import { parseFailOnViolation } from './fail-on-violation.ts'
 import { readInputFile } from './send.ts'
 import { parseServiceArg } from './service.ts'
 import { splitCliArguments } from './split-arguments.ts'
@@ -66,7 +67,10 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const approval = has('approve-code') ? ({ approveCode: true } as const) : {}
-  const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
+  // The verdict on a shard comes from `merge`.
+  const givesVerdict = known === 'merge' || (known === 'sweep' && !has('shard'))
+  const failOnViolation = parseFailOnViolation(flagValues, givesVerdict)
+  const strictness = failOnViolation ? { failOnViolation } : {}
   if (known === 'note' && has('pair')) {
     if (positionals.length > 0 || has('courses') || has('write') || has('seeds'))
       throw new UsageError('--pair takes one file. Use note --pair FILE, with or without --json.')

@@ -32,7 +32,7 @@ export function splitCliArguments(command: CliCommandName, args: readonly string
     if (written === '--require-race-tests') {
       throw new UsageError(
         '--require-race-tests was removed, because race tests now run on every computer. Remove ' +
-          'the option. With verify or --fail-on-violation, the exit code is 4 if they do not finish.',
+          'the option. The exit code is 4 if they do not finish.',
       )
     }
     if (token.kind !== 'option' || token.rawName !== written || !Object.hasOwn(table, token.name)) {

@@ -1,9 +1,9 @@
 /** Generates the usage text from the flag tables. */
 import { cliCommandPrefix, isDesktopProgram, openAppCommand } from '../program-name.ts'
+import { failOnViolationFlags } from './fail-on-violation.ts'
 import type { CliFlagDefinition } from './flag-definition.ts'
 import {
   type CliCommandName,
-  failOnViolationFlag,
   flagsByCommand,
   jsonFlag,
   runFlags,
@@ -86,7 +86,7 @@ function formatFlag(
 function formatCommand(command: CliCommandName): string {
   const forms = Object.entries(commandForms[command])
   const ownFlags = Object.entries(flagsByCommand[command]).filter(
-    ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag && flag !== failOnViolationFlag,
+    ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag && !(name in failOnViolationFlags),
   )
   return [
     ...forms.map(([syntax, description]) => formatRow(2, syntax, description)),
@@ -116,6 +116,9 @@ export function formatCommandHelp(name: string): string {
 
 const commands = Object.keys(commandForms) as CliCommandName[]
 const runFlagRows = Object.entries(runFlags).map(([name, flag]) => formatFlag(2, name, flag))
+const verdictFlagRows = Object.entries(failOnViolationFlags).map(([name, flag]) =>
+  formatFlag(2, name, flag),
+)
 
 const appOptions = isDesktopProgram
   ? '[--data DIR] [FILE.orrery]'
@@ -135,15 +138,15 @@ ${runFlagRows.join('\n')}
 
 Other options:
 ${formatFlag(2, 'json', jsonFlag)}
-${formatFlag(2, 'fail-on-violation', failOnViolationFlag)}
+${verdictFlagRows.join('\n')}
 ${formatFlag(2, 'help', { short: 'h', help: 'Show this help, or after a command, the help of that command.' })}
 ${formatFlag(2, 'version', { help: 'Show the version of Orrery.' })}
 
 Exit codes:
-  0  The command completed, even if a check failed (unless you use --fail-on-violation).
+  0  The command completed. Unless --fail-on-violation applies, a check may have failed.
   1  The code did not compile, the run aborted, a replay diverged, a query failed, or a lesson
      has an error.
   2  The arguments are invalid, or the code in a replay was not approved.
-  3  With --fail-on-violation, a check failed. With verify, there are findings.
-  4  With --fail-on-violation or verify, the result is inconclusive.
+  3  A check failed, or verify has findings.
+  4  The result is inconclusive.
 `

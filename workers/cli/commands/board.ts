@@ -20,7 +20,7 @@ import { assertKnownName, type CliCommandContext } from '../resolve-run-argument
 import { quoteShellArg } from '../shell-quoting.ts'
 import { writeStartingCode } from '../write-starting-code.ts'
 
-/** Returns the exit code. Without `--fail-on-violation`, it is 0 for a broken promise. */
+/** Returns the exit code. With `--no-fail-on-violation`, it is 0 for a broken promise. */
 export async function executeBoardCommand(
   context: CliCommandContext,
   args: BoardArgs,

@@ -9,6 +9,7 @@ import {
   formatSweepTitle,
   reportSweepOutcome,
 } from '../output/sweep-report.ts'
+import { isVerdictExitCode } from '../output/violation-exit-code.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { readShardFiles, type ShardFile } from '../shards/shard-files.ts'
 import { mergeSweepShards } from '../shards/sweep-shards.ts'
@@ -16,13 +17,17 @@ import { loadVerificationShards } from '../shards/verification-shards.ts'
 import { verifyAndReport } from './verify.ts'
 
 /** Prints what the command would have printed without `--shard`, and returns its exit code. */
-export function executeMergeCommand(context: CliCommandContext, args: MergeArgs): Promise<number> {
+export async function executeMergeCommand(
+  context: CliCommandContext,
+  args: MergeArgs,
+): Promise<number> {
   const files = readShardFiles(args.paths)
   if (files[0]!.shard.settings.command === 'sweep') return mergeSweep(context, files, args)
   const { lab, selection, records } = loadVerificationShards(context, files, args.lab)
   const executor = createMergingExecutor(records)
   const request = { ...selection, json: args.json }
-  return verifyAndReport(context, lab, request, executor)
+  const exitCode = await verifyAndReport(context, lab, request, executor)
+  return isVerdictExitCode(exitCode) && !args.failOnViolation ? 0 : exitCode
 }
 
 async function mergeSweep(

@@ -49,7 +49,7 @@ export async function executeNewCommand(
           'Run it once:',
           `  ${cliCommandPrefix} run ${argument}`,
           'Search for a crash that makes a check fail:',
-          `  ${cliCommandPrefix} sweep ${argument} --crash-points --fail-on-violation`,
+          `  ${cliCommandPrefix} sweep ${argument} --crash-points`,
           ...(isHttp ? libraryTypesAdvice : []),
         ]),
   )

@@ -102,7 +102,7 @@ function createSweepSpec(
       `Unknown service "${name}". The services of ${description.id} are: ${known}.`,
     )
   }
-  // A shard cannot know whether `merge` will use --fail-on-violation.
+  // A shard cannot know whether `merge` will give a verdict.
   return { base, ...options, ...(failOnViolation || options.shard ? { audit: true } : {}) }
 }
 

@@ -22,10 +22,7 @@ export const formatSweepTitle = (terminal: Terminal, title: string, spec: SweepS
     ? terminal.style('bold', title)
     : formatRunTitle(terminal, title, spec.base)
 
-/**
- * Prints the reason for a nonzero exit code and returns the code. Finding violations is the purpose
- * of a sweep, so they make it fail only with `--fail-on-violation`.
- */
+/** Prints the reason for a nonzero exit code and returns the code. */
 export function reportSweepOutcome(
   terminal: Terminal,
   spec: SweepSpec,

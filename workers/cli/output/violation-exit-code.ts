@@ -19,6 +19,9 @@ export interface Verdict {
 const violationExitCode = 3
 const inconclusiveExitCode = 4
 
+export const isVerdictExitCode = (code: number): boolean =>
+  code === violationExitCode || code === inconclusiveExitCode
+
 const noChecks =
   'No always or eventually check was evaluated. Add one that applies to this scenario to checks.ts.'
 
