@@ -31,6 +31,7 @@ import { executeVerifyCoursesCommand } from './cli/commands/verify-courses.ts'
 import { executeVerifyNoteCommand } from './cli/commands/verify-note.ts'
 import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
+import { SaveError } from './cli/output/write-file.ts'
 import { type CliCommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
 import { systemClock } from './fork-lab-process.ts'
 
@@ -142,6 +143,10 @@ function reportError(terminal: Terminal, error: unknown): number {
   if (error instanceof UsageError) {
     terminal.printError(error.message)
     return 2
+  }
+  if (error instanceof SaveError) {
+    terminal.printError(terminal.style('red', error.message))
+    return 1
   }
   if (error instanceof InvalidLabError) {
     terminal.printError(terminal.style('red', formatProblemLine(error.problem, { lab: error.lab })))

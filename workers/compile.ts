@@ -4,8 +4,6 @@ import type { CompiledModule, CompileResult } from '../app/model/protocol/compil
 import type { ProbeLevel } from '../app/model/protocol/step-probes.ts'
 import {
   type ModuleLineRange,
-  maxEncodedLine,
-  moduleLineBase,
 } from '../app/model/trace/source-lines.ts'
 import { getStatementRange, hasTopLevelAwait } from './compile/ast-traversal.ts'
 import { checkIdentifiers } from './compile/check-identifiers.ts'
@@ -52,14 +50,11 @@ export function compileService(
 export function compileImportedModule(
   file: string,
   source: string,
-  { offset, lineCount }: ModuleLineRange,
+  { offset }: ModuleLineRange,
   isMetered = false,
   probeLevel: ProbeLevel = false,
 ): CompileResult {
-  if (offset + lineCount <= maxEncodedLine)
-    return compile(file, source, 'service', offset, isMetered, probeLevel)
-  const reason = `the modules of a lab can have at most ${maxEncodedLine - moduleLineBase} lines in total. Remove the modules that you do not need`
-  return { ok: false, problem: createCompileProblem(file, 'import', 1, reason) }
+  return compile(file, source, 'service', offset, isMetered, probeLevel)
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Reads the service files and modules in the `--code` folder. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { getEditOfStartingText } from '../../app/contract/starting-text-names.ts'
 import {
@@ -15,8 +15,9 @@ import {
 } from '../../app/model/lab/name-suggestions.ts'
 import { listRelativeImports, toLabFileName } from '../../app/model/lab/relative-imports.ts'
 import type { SharedManifest } from '../../app/model/lab/shared-manifest.ts'
+import { maxTextCharacters } from '../../app/model/protocol/input-limits.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
-import { readTextArgument } from './args/read-text-argument.ts'
+import { readLimitedText } from './args/read-text-argument.ts'
 import { UsageError } from './args/usage-error.ts'
 import { isTestOrDeclaration, mapLabFileNames, readModules } from './read-modules.ts'
 
@@ -135,7 +136,7 @@ function chooseSources(
   return sources
 }
 
-/** Throws a {@link UsageError} if the file is not valid text. */
+/** Throws a {@link UsageError} if the file is too large or is not valid text. */
 export function readSourceText(folder: string, file: string): string {
-  return readTextArgument(file, readFileSync(path.join(folder, file)))
+  return readLimitedText(path.join(folder, file), maxTextCharacters, file)
 }

@@ -13,8 +13,7 @@ export function compileProto(file: string, source: string, range: ModuleLineRang
   if (parsed instanceof ProtoError)
     return { ok: false, problem: createCompileProblem(file, 'syntax', parsed.line, parsed.message) }
   const compiled = compileImportedModule(file, generateModule(file, parsed), range)
-  // The limit on the lines of all modules is reported as a problem with an import.
-  if (compiled.ok || compiled.problem.code === 'import') return compiled
+  if (compiled.ok) return compiled
   const reason =
     'a name in this file is a keyword of TypeScript or conflicts with a generated name. Start the names of messages, enums, and services with a capital letter, and do not end them with Schema'
   return { ok: false, problem: createCompileProblem(file, 'syntax', 1, reason) }

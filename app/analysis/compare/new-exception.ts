@@ -27,7 +27,7 @@ interface TracedText {
 }
 
 /** Errors of one kind differ in their IDs and numbers, and a recorded text can be shortened. */
-const removeDetails = (text: string): string => text.replace(/"[^"]*"?|\S*\d\S*|…/g, '')
+const removeDetails = (text: string): string => text.replace(/"[^"]*"?|(?<![^\s"…])\S*\d\S*|…/g, '')
 const toErrorKey = (message: string): string =>
   removeDetails(message.replace(/^\w+: (?=.*[a-z]{3})/, ''))
     .slice(0, 50)

@@ -21,7 +21,7 @@ export function listChangedLines(
     let line = 1
     const parts = diffLines(startingFiles[file] ?? '', source, { ignoreWhitespace: true })
     for (const { added, removed, count, value } of parts) {
-      const hasCode = /^\s*[^\s/*]/m.test(value)
+      const hasCode = /^[ \t]*[^\s/*]/m.test(value)
       const length = added ? count : removed && hasCode ? 1 : 0
       for (let at = line; at < line + length; at++) {
         const site = findLineSite(steps, file, at)

@@ -274,7 +274,7 @@ export class RowLinks {
     if (!this.#statements.has(sql)) this.#statements.set(sql, readSqlColumns(sql))
     const statement = this.#statements.get(sql)
     const outputs = statement?.outputs
-    const aliases = [...sql.matchAll(/(\w+)(?:::\w+)? as "?(\w+)/gi)]
+    const aliases = [...sql.matchAll(/\b(\w+)(?:::\w+)? as "?(\w+)/gi)]
     for (const table of query.tables) {
       if (outputs && !returnsRowsOf(statement, table.table)) continue
       const required = table.columns.map((name) => {

@@ -270,7 +270,7 @@ class StepCollector implements StepIndex {
 
   #addStatement(row: number): Step | undefined {
     const trace = this.#trace
-    const sql = trace.name(row).replace(/^\s*--.*$/gm, '')
+    const sql = trace.name(row).replace(/^[ \t]*--.*$/gm, '')
     const { isProgram } = trace.lane(trace.instance(row))
     // The driver of an outside program sends these by itself.
     if (sql === 'describe' || (sql === 'connect' && isProgram)) return

@@ -6,7 +6,7 @@ type ReadFile = StoryRun['readFile']
 
 export function listImports(file: string, readFile: ReadFile): string[] {
   const matches = (readFile?.(file) ?? '').matchAll(
-    /(?<!import type .*)(?:from|import) ['"](\.[^'"]+?)(?:\.[jt]s)?['"]/g,
+    /(?:from|import) (?<!import type .{0,500})['"](\.[^'"]+?)(?:\.[jt]s)?['"]/g,
   )
   return [...matches].map(([, specifier]) => {
     const path = file.split('/').slice(0, -1)
@@ -27,12 +27,13 @@ export function listProgramFiles(file: string, readFile: ReadFile): string[] {
 
 /** Matches a call of one of the functions, under its own name or under an alias. */
 function createCallPattern(source: string, functions: string): RegExp {
-  const alias = `\\b(?:${functions}) as (\\w+)|(\\w+) = (?:.*[?:] )?(?:${functions});?$`
+  // The word boundary and the limits keep the search linear in a long word or line.
+  const alias = `\\b(?:${functions}) as (\\w+)|\\b(\\w+) = (?:.{0,200}[?:] )?(?:${functions});?$`
   const aliases = [...source.matchAll(new RegExp(alias, 'gm'))].map((it) => it[1] ?? it[2])
   const callee = `(?<![\\w.])(?:${[functions, ...aliases].join('|')})`
   // amqplib's function is a method of the channel.
   const method = functions.includes('consume') ? '|\\.consume' : ''
-  return new RegExp(`(?:${callee}${method})(?:<.*>)?\\((['"])?`)
+  return new RegExp(`(?:${callee}${method})(?:<.{0,200}>)?\\((['"])?`)
 }
 
 /** `name` is a method, a route, a topic, or a queue. */
@@ -59,7 +60,7 @@ export function findHandler(
     ({ file, text, isNamed }) =>
       isNamed &&
       file === serviceFile &&
-      !/\b(call|publish|enqueue|queue|bind|exchange|(declare|assert|bind|sendTo)\w*)(<.*>)?\(/.test(
+      !/\b(call|publish|enqueue|queue|bind|exchange|(declare|assert|bind|sendTo)\w*)(<.{0,200}>)?\(/.test(
         text,
       ),
   )
@@ -67,7 +68,7 @@ export function findHandler(
   const found =
     lines.find(({ isNamed, call }) => isNamed && call) ??
     // A service can pass the name and its handler to a router or to a wrapper in a module.
-    mentions.find(({ text }) => kind === 'call' || /\(.*,|^\s*['"]/.test(text)) ??
+    mentions.find(({ text }) => kind === 'call' || /\([^(]*,|^\s*['"]/.test(text)) ??
     (computed.length === 1 ? computed[0] : computed.find(({ file }) => file === serviceFile))
   return found ? { file: found.file, line: found.line } : null
 }

@@ -48,6 +48,6 @@ export function parseRunReference({
 
 /** Parses knob settings such as `rate=100, mode=fast`. The separator can also be `&`. */
 function parseKnobSettings(text: string): Readonly<Record<string, string>> {
-  const pairs = text.matchAll(/([\w-]+)=([^,&\s]+)/g)
+  const pairs = text.matchAll(/(?<![\w-])([\w-]+)=([^,&\s]+)/g)
   return Object.fromEntries([...pairs].map(([, name, value]) => [name!, value!]))
 }

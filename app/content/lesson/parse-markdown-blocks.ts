@@ -215,7 +215,7 @@ function extractMarkers(tokens: readonly Token[]): PromptMarkers {
       const { text } = token as Tokens.Text
       for (const [, id] of text.matchAll(idMarkerPattern)) markers = { ...markers, id }
       if (text.includes('{fixed-order}')) markers = { ...markers, isOrderFixed: true }
-      token.text = text.replace(idMarkerPattern, '').replace(/\s*\{fixed-order\}/g, '')
+      token.text = text.replace(idMarkerPattern, '').replace(/(?<!\s)\s*\{fixed-order\}/g, '')
     }
   }
   return markers
@@ -315,7 +315,7 @@ export function parseLiveBlock(line: string): Omit<LiveMarkdownBlock, 'at'> | nu
   const match = /^\{(\w+)((?:\s+[\w-]+=(?:"[^"]*"|[^\s"]+))*)\s*\}$/.exec(line.trim())
   if (!match || !liveNames.has(match[1]!)) return null
   const settings: Record<string, string> = {}
-  for (const [, key, quoted, bare] of match[2]!.matchAll(/([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g)) {
+  for (const [, key, quoted, bare] of match[2]!.matchAll(/(?<![\w-])([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g)) {
     settings[key!] = quoted ?? bare!
   }
   return { kind: 'live', name: match[1] as LiveMarkdownBlock['name'], settings }

@@ -1,6 +1,7 @@
 /** The file in which `orrery exercise --result` leaves its progress and verdict for the window. */
 import { z } from 'zod'
 import type { ProgramReport } from '../../simulation/judging/exercise/program-report.ts'
+import { programReportSchema } from './program-report-schema.ts'
 
 export const programResultFormat = 'orrery-program-result'
 export const programResultFileName = 'result.json'
@@ -21,29 +22,13 @@ export interface ProgramResultFile {
 }
 
 const count = z.int().nonnegative()
-const verdictSchema = z.discriminatedUnion('result', [
-  z.object({ result: z.literal('passed') }),
-  z.object({ result: z.literal('failed'), failure: z.object({ because: z.string() }) }),
-  z.object({ result: z.literal('withheld'), reason: z.string(), remedy: z.string() }),
-])
-const reportSchema = z
-  .object({
-    verdict: verdictSchema,
-    requirements: z.array(z.object({ text: z.string(), state: z.string() })),
-    omittedChecks: z.array(z.object({ name: z.string() })),
-    trials: z.array(z.object({ title: z.string(), faults: z.array(z.object({})) })),
-    decisiveTrial: count,
-    story: z.object({ rows: z.array(z.object({})) }).nullable(),
-    output: z.array(z.object({ atMs: z.number(), text: z.string() })),
-  })
-  .refine(({ trials, decisiveTrial }) => decisiveTrial < trials.length)
 const fileSchema = z.object({
   format: z.literal(programResultFormat),
   lab: z.string(),
   exercise: z.string(),
   at: z.iso.datetime(),
   progress: z.object({ finished: count, total: count }).optional(),
-  report: reportSchema.optional(),
+  report: programReportSchema.optional(),
   replay: z.string().optional(),
 })
 

@@ -132,7 +132,7 @@ function removeProperty(source: string, object: LiteralNode, property: LiteralPr
   const before = source.slice(0, start) + comments
   const after = source.slice(last.end)
   if (/\n[ \t]*$/.test(before) && /^[ \t]*\r?\n/.test(after))
-    return before.replace(/[ \t]*$/, '') + after.replace(/^[ \t]*\r?\n/, '')
+    return before.replace(/(?<![ \t])[ \t]*$/, '') + after.replace(/^[ \t]*\r?\n/, '')
   const isLastOnLine = comments === '' && /^[ \t]*\}/.test(after)
   if (isLastOnLine && /\{[ \t]*$/.test(before) && before.trimEnd().length === object.start + 1)
     return before.trimEnd() + after.trimStart()

@@ -35,7 +35,7 @@ export function parseDefaultExport(file: string, source: string): LiteralNode {
     ({ text }, i) => text === 'default' && tokens[i - 1]?.text === 'export',
   )
   // Without tokens, the parser still finds the line of the unclosed bracket or string.
-  const match = tokens === null ? /^\s*export\s+default\b/m.exec(source) : null
+  const match = tokens === null ? /^[ \t]*export\s+default\b/m.exec(source) : null
   const start = match === null ? keyword?.end : match.index + match[0].length
   if (start === undefined)
     throw new DesignError(file, undefined, 'The file must contain `export default { … }`.')

@@ -94,9 +94,9 @@ const observeSecondRow: Rule = (evidence) => {
   const ours = writes.filter(({ step }) => step.activity === anchor.activity)
   for (const { step, table, text } of ours.filter((write) => inserts.includes(write))) {
     const subject = terms.keys.find((key) => named.includes(key) && key.pattern.test(text))!
-    const cells = new Set(text.match(/\w+: [^,]+/g))
+    const cells = new Set(text.match(/\b\w+: [^,]+/g))
     const listShared = (other: string) =>
-      (other.match(/\w+: [^,]+/g) ?? []).filter(
+      (other.match(/\b\w+: [^,]+/g) ?? []).filter(
         (cell) => cells.has(cell) && cited.has(cell.replace(/^\w+: |'/g, '')),
       )
     // The failure can also name both rows by their own keys.

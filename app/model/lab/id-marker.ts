@@ -1,7 +1,7 @@
 /** The `{#id}` marker, which gives a card or a prediction a stable ID. */
 
 /** Matches a marker and the whitespace before it. The first group is the ID. */
-export const idMarkerPattern = /\s*\{#([^{}\n]*)\}/g
+export const idMarkerPattern = /(?<!\s)\s*\{#([^{}\n]*)\}/g
 
 /** Explains {@link isStableId} in error messages. */
 export const stableIdRule =

@@ -238,7 +238,7 @@ function readBlocks(
     }
     const block = name as LessonLiveBlockDirective['name']
     const settings = new Map<string, string>()
-    const pattern = /\s+([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g
+    const pattern = /\s([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g
     for (const [, key, quoted, plain] of rest.matchAll(pattern))
       settings.set(key!, quoted ?? plain!)
     const remainder = rest.replace(pattern, '').trim()

@@ -1,6 +1,7 @@
 /** Collects what the learner's code printed with `console.log` or `log`. */
 import { EventKind } from './format.ts'
 import type { TraceReader } from './reader.ts'
+import { removeTerminalCodes } from './remove-terminal-codes.ts'
 
 export interface PrintedOutput {
   readonly lines: readonly {
@@ -43,7 +44,7 @@ export function collectPrintedOutput(
     atMs: trace.time(row) / 1_000,
     file: getFile(trace, row),
     line: trace.line(row),
-    text: String(trace.payload(row) ?? ''),
+    text: removeTerminalCodes(String(trace.payload(row) ?? '')),
   }))
   return { lines, count: rows.length }
 }

@@ -6,6 +6,7 @@ import {
 } from '../../../app/analysis/story/format-failure-markdown.ts'
 import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { collectPrintedOutput } from '../../../app/model/trace/printed-output.ts'
+import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import { formatPatch } from '../../../app/simulation/judging/exercise/format-patch.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
@@ -30,7 +31,9 @@ export function copyFailure({ given, edits, event, ...rest }: CopiedFailure): vo
   const replacer = new CredentialReplacer({ isOwn: (it) => occursIn(Object.values(given), it) })
   // An input that an earlier release stored can have a credential, which the output may repeat.
   replacer.replaceInInputs(selectInputSettings(runRequest ?? {}).inputs)
-  const text = replacer.replaceInText(formatFailureMarkdown({ ...rest, patch, output }))
+  const text = replacer.replaceInText(
+    removeTerminalCodes(formatFailureMarkdown({ ...rest, patch, output })),
+  )
   const names = [...replacer.names].join(', ')
   const notice = names === '' ? t('program.copied') : t('story.copiedWithPlaceholders', { names })
   navigator.clipboard.writeText(text).then(() => showNotice(notice), showError)

@@ -29,7 +29,7 @@ function findPointedName({ target, clientX, clientY }: MouseEvent): PointedName 
   range.setEnd(caret.offsetNode, caret.offset)
   const before = range.toString()
   if (token.dataset.token === 'string' && !/\$\{[^}]*$/.test(before)) return null
-  const start = /[\w$#.?]*$/.exec(before)![0].replace(/^\.{3}|\?/g, '')
+  const start = /(?<![\w$#.?])[\w$#.?]*$/.exec(before)![0].replace(/^\.{3}|\?/g, '')
   const path = start + /^[\w$#]*/.exec(code.textContent.slice(before.length))![0]
   return { path, line: Number(code.dataset.line), x: clientX, y: clientY }
 }

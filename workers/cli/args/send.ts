@@ -1,10 +1,9 @@
 /** Reads the list of inputs that `--send` names. */
-import { readFileSync } from 'node:fs'
 import { parseJsonFile } from '../../../app/analysis/formats/json-mistakes.ts'
-import { userInputLimits } from '../../../app/model/protocol/input-limits.ts'
+import { maxReplayCharacters, userInputLimits } from '../../../app/model/protocol/input-limits.ts'
 import { userInputSchema } from '../../../app/model/protocol/input-schemas.ts'
 import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
-import { readTextArgument } from './read-text-argument.ts'
+import { readLimitedText } from './read-text-argument.ts'
 import { UsageError } from './usage-error.ts'
 
 const example = '[{"atMs": 2000, "to": "order", "method": "POST /orders", "body": "{}"}]'
@@ -21,7 +20,7 @@ const fieldRules: Readonly<Record<string, string>> = {
 export function readInputFile(file: string): UserInput[] {
   let entries: unknown
   try {
-    entries = parseJsonFile(file, readTextArgument(file, readFileSync(file)))
+    entries = parseJsonFile(file, readLimitedText(file, maxReplayCharacters))
   } catch (error) {
     if (error instanceof UsageError) throw error
     const { message } = error as Error

@@ -27,7 +27,8 @@ import {
 } from '../../../app/model/lab/shared-manifest.ts'
 import { isProtoFile } from '../../../app/model/protobuf/generate-module.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
-import { readTextArgument } from '../args/read-text-argument.ts'
+import { maxTextCharacters } from '../../../app/model/protocol/input-limits.ts'
+import { readLimitedText } from '../args/read-text-argument.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { deriveLabId, joinFolderPath, statIfPresent } from './paths.ts'
@@ -297,7 +298,7 @@ function explainIgnoredFile(path: string): string {
 function readText(file: string): string {
   if (!statIfPresent(file)?.isFile())
     throw new UsageError(`Cannot read ${file} because it is not a file or is a broken symlink.`)
-  const text = readTextArgument(file, readFileSync(file))
+  const text = readLimitedText(file, maxTextCharacters)
   // Line endings are normalized, so that a Windows checkout gives the same fingerprints.
   return file.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')
 }

@@ -73,3 +73,13 @@ test('clears the progress line before printing and waits for a slow consumer', a
   await printing
   expect(printed).toBe(true)
 })
+
+test('a terminal receives styles but no other codes, and a pipe receives the data', () => {
+  const [screen, pipe] = [new FakeOutput(true), new FakeOutput(false)]
+  const terminal = new Terminal(screen, pipe, {})
+  const message = '\x1b[2Jfailed\x07'
+  void terminal.print(terminal.style('red', message))
+  terminal.printError(message)
+  expect(screen.pieces).toEqual(['\x1b[31mfailed\\u0007\x1b[0m\n'])
+  expect(pipe.pieces).toEqual([`${message}\n`])
+})

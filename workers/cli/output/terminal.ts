@@ -1,3 +1,5 @@
+import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
+
 /** The parts of a writable stream that {@link Terminal} uses. */
 export interface TerminalStream {
   write(text: string): boolean
@@ -16,6 +18,8 @@ const codes: Record<TerminalStyle, number> = {
   yellow: 33,
   cyan: 36,
 }
+
+const ownCode = new RegExp(`(\x1b\\[(?:0|${Object.values(codes).join('|')})m)`)
 
 /** The delay before a progress line first appears. */
 const progressAfterMs = 300
@@ -54,14 +58,23 @@ export class Terminal {
   /** Writes lines to stdout. Resolves when the stream can accept more. */
   print(...lines: string[]): Promise<void> {
     this.#eraseProgress()
-    const hasRoom = this.#out.write(lines.map((line) => `${line}\n`).join(''))
+    const hasRoom = this.#write(this.#out, lines.map((line) => `${line}\n`).join(''))
     return hasRoom ? Promise.resolve() : new Promise((done) => this.#out.once('drain', done))
   }
 
   /** Writes a line to stderr. */
   printError(line: string): void {
     this.#eraseProgress()
-    this.#error.write(`${line}\n`)
+    this.#write(this.#error, `${line}\n`)
+  }
+
+  /** Any text can come from lab code, so a terminal receives no codes except those of styles. */
+  #write(stream: TerminalStream, text: string): boolean {
+    if (stream.isTTY !== true) return stream.write(text)
+    const parts = this.#useColor ? text.split(ownCode) : [text]
+    return stream.write(
+      parts.map((part, index) => (index % 2 === 1 ? part : removeTerminalCodes(part))).join(''),
+    )
   }
 
   /** Writes a line to stderr, unless this method has already written it. */

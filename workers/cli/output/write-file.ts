@@ -54,12 +54,15 @@ function withWriteAccess(folder: string, operation: () => void): void {
   }
 }
 
+/** A command that cannot save its file exits with code 1. */
+export class SaveError extends Error {}
+
 /** Only the owner can read a file that can contain inputs. */
 export const privateFileMode = 0o600
 
 /**
  * Writes a file atomically, so that no partial file remains even if the disk is full. Returns
- * whether an existing file was replaced.
+ * whether an existing file was replaced, or throws a {@link SaveError}.
  */
 export async function writeFileFromChunks(
   file: string,
@@ -72,6 +75,11 @@ export async function writeFileFromChunks(
     const replaced = existsSync(file)
     await renameWithRetries(temporary, file)
     return replaced
+  } catch (error) {
+    const { code, message, syscall } = error as NodeJS.ErrnoException
+    if (syscall === undefined) throw error
+    const reason = code === 'ENOSPC' ? 'the disk is full' : message
+    throw new SaveError(`${file} could not be saved: ${reason}.`)
   } finally {
     rmSync(temporary, { force: true })
   }

@@ -62,6 +62,7 @@ export async function executeProgramExercise(
   terminal.printError(terminal.style('dim', formatProgramNotice(program)))
   const endProgress = terminal.progress(() => 'Grading in real time …', 'never')
   let graded: GradedProgram | null = null
+  let resultError: unknown
   try {
     graded = await gradeProgram(context, subject, program, ({ trial, verdict }, index, total) => {
       const label = formatResultLabel(terminal, verdict.result)
@@ -71,7 +72,8 @@ export async function executeProgramExercise(
     })
   } finally {
     endProgress()
-    await resultFile?.finish(context, graded)
+    // The report must appear even if its file cannot be saved.
+    resultError = await resultFile?.finish(context, graded).catch((error: unknown) => error)
   }
   if (graded === null) {
     terminal.printError('Grading was stopped.')
@@ -83,5 +85,6 @@ export async function executeProgramExercise(
   if (save !== undefined && run !== undefined) {
     terminal.printError(await saveReplayFile(context, save, run))
   }
+  if (resultError !== undefined) throw resultError
   return failOnViolation ? reportVerdict(terminal, toExitReasons(report.verdict)) : 0
 }

@@ -2,6 +2,7 @@
  * Runs one scenario with an outside program in the place of a service, and records what happens.
  * The command comes only from the caller. The lab process asks for starts, but never learns it.
  */
+import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import type { LiveCommand, LiveReport, LiveSystem } from '../../../app/model/protocol/live-types.ts'
 import {
   type ProcessCommand,
@@ -189,7 +190,7 @@ class ProgramTrial {
   }
 
   #print(fields: Omit<ProgramOutputLine, 'atMs'>, atMs = this.#recording.endMs): void {
-    const line = { atMs, ...fields }
+    const line = { atMs, ...fields, text: removeTerminalCodes(fields.text) }
     if (this.#output.push(line) > maxOutputLines) this.#output.shift()
     this.#options.onOutput?.(line)
   }

@@ -227,7 +227,7 @@ function roundDecimals(because: unknown): string {
     .map(Number)
   // A message can list thousands of numbers, so each is rounded only once per number of digits.
   const groupsByDigits: Map<number, Set<number>>[] = []
-  return text.replace(/\d+\.\d{7,}(?!\d|e)/g, (decimal) => {
+  return text.replace(/(?<!\d)\d+\.\d{7,}(?!\d|e)/g, (decimal) => {
     const value = Number(decimal)
     for (let digits = 3; digits < 17; digits++) {
       const rounded = round(value, digits)

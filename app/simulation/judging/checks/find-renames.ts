@@ -12,7 +12,7 @@ const namedKinds: readonly number[] = [
   EventKind.route,
 ]
 /** Matches a key in JSON, and the name of a cookie or a query parameter. */
-const fieldInText = /"([\w.-]+)":|([\w.-]+)=/g
+const fieldInText = /"([\w.-]+)":|(?<![\w.-])([\w.-]+)=/g
 
 export const formatRenamePlace = ({ file, line }: ReplacedName): string => `${file}:${line}`
 

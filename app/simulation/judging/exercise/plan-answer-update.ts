@@ -132,7 +132,7 @@ function tryApply(code: LabFileMap, readEdits: () => readonly Edit[]): LabFileMa
 /** Replaces `previous` with a new section, or appends the section. A blank line separates two. */
 export function writeSection(text: string, section: string, previous?: WrongAnswerSection): string {
   if (previous === undefined)
-    return text.trim() === '' ? section : `${text.replace(/\n*$/, '')}\n\n${section}`
+    return text.trim() === '' ? section : `${text.replace(/(?<!\n)\n*$/, '')}\n\n${section}`
   const lines = text.split('\n')
   const before = lines.slice(0, previous.line - 1).map((line) => `${line}\n`)
   const after = lines.slice(previous.line - 1 + previous.lineCount).join('\n')

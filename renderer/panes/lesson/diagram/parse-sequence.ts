@@ -8,7 +8,7 @@ export interface MessageSequence {
 
 /** Returns null for another kind of diagram, or if a line cannot be drawn. */
 export function parseMessageSequence(source: string): MessageSequence | null {
-  const [head, ...lines] = source.trim().split(/\s*\n\s*/)
+  const [head, ...lines] = source.trim().split(/(?<!\s)\s*\n\s*/)
   if (head !== 'sequenceDiagram') return null
   const labels = new Map<string, string>()
   const add = (id: string, label = labels.get(id) ?? id): number =>

@@ -1,6 +1,7 @@
 /** Takes the place of the editor if the learner solves an exercise in another language. */
 import { useState } from 'react'
 import { Button } from '../../../base/controls/Button.tsx'
+import { ErrorBoundary } from '../../../base/controls/ErrorBoundary.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { isDesktopApp } from '../../../platform.ts'
@@ -29,7 +30,11 @@ export function ProgramPane({ state, program }: { state: ExerciseState; program:
           {status?.isCreated && <Commands program={program} folder={status.folder} />}
         </div>
       </section>
-      {status?.isCreated && <ProgramResult state={state} program={program} check={status.check} />}
+      {status?.isCreated && (
+        <ErrorBoundary name="result.json" resetKey={status.check}>
+          <ProgramResult state={state} program={program} check={status.check} />
+        </ErrorBoundary>
+      )}
     </div>
   )
 }
