@@ -2,9 +2,7 @@
 
 import type { CompiledModule, CompileResult } from '../app/model/protocol/compiled-module.ts'
 import type { ProbeLevel } from '../app/model/protocol/step-probes.ts'
-import {
-  type ModuleLineRange,
-} from '../app/model/trace/source-lines.ts'
+import type { ModuleLineRange } from '../app/model/trace/source-lines.ts'
 import { getStatementRange, hasTopLevelAwait } from './compile/ast-traversal.ts'
 import { checkIdentifiers } from './compile/check-identifiers.ts'
 import { extractLabLinks } from './compile/extract-lab-imports.ts'
@@ -21,7 +19,7 @@ import {
 } from './compile/rewrite-imports-and-exports.ts'
 import { analyzeScopes } from './compile/scopes.ts'
 import { resolveSdkBindings } from './compile/sdk-bindings.ts'
-import { type CompiledFileKind, createCompileProblem, SourceFile } from './compile/source-file.ts'
+import { type CompiledFileKind, SourceFile } from './compile/source-file.ts'
 import {
   createNestingTooDeepProblem,
   type StripTypesResult,

@@ -1,5 +1,5 @@
 /** The data that release 57951d8 stored carries over when every text that identified it changes. */
-import { adoptDataFolder } from '../support/adopt-data-folder.ts'
+
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -15,6 +15,7 @@ import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { findReleasedIdProblems } from '../../scripts/release/released-items.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 

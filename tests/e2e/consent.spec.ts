@@ -1,6 +1,6 @@
 /** Code from a replay or an import can be read, and it runs only after the user approves it. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { getWorkspaceFolder } from '../support/workspace-folder.ts'
@@ -193,7 +193,7 @@ test('consent: the app asks once about code without a consent folder', async ({ 
   const lab = path.join(orrery.dataFolder, 'labs/my-retry')
   cpSync(source, lab, { recursive: true })
   writeFileSync(path.join(lab, 'services/shop.ts'), foreignShop)
-  const page = await orrery.open('#my-retry')
+  const page = await orrery.open('#my-retry', { viewport: { width: 1366, height: 768 } })
   const dialog = page.getByRole('dialog', { name: 'Is the code in this data folder your own?' })
   await expect(dialog.getByRole('button', { name: 'Review it first' })).toBeFocused()
   const loaded = page.waitForEvent('load')

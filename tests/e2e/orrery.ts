@@ -1,10 +1,11 @@
 /** The interface that the specs use, whether Orrery runs on the desktop or in a browser. */
-import { adoptDataFolder } from '../support/adopt-data-folder.ts'
+
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Page, ViewportSize } from '@playwright/test'
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 
 /** The root folder of the repository. */
 export const e2eRepositoryRoot = path.resolve(fileURLToPath(new URL('../..', import.meta.url)))

@@ -77,7 +77,9 @@ test('Solve writes a starter, and follows the checks of the program', async ({ o
   })
 
   await test.step('a damaged result is named, and TypeScript is still there', async () => {
-    writeFileSync(file, '{"format":')
+    const passed = JSON.parse(readFileSync(file, 'utf8'))
+    const report = { ...passed.report, story: { rows: [{}] } }
+    writeFileSync(file, JSON.stringify({ ...passed, report }))
     await expect(result).toContainText('is not a result of this exercise')
     await page.getByRole('button', { name: 'TypeScript' }).click()
     await expect(page.getByRole('button', { name: /^Check my solution/ })).toBeVisible()

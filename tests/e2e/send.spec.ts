@@ -50,7 +50,9 @@ test('inputs are answered, saved, and sent again after an edit', async ({ orrery
 })
 
 test('an outside credential becomes a placeholder before it is stored', async ({ orrery }) => {
-  const page = await orrery.open('#transactional-outbox?variant=pattern&layout=explore')
+  const page = await orrery.open('#transactional-outbox?variant=pattern&layout=explore', {
+    viewport: { width: 1366, height: 768 },
+  })
   const panes = new AppPageObject(page)
   const line = page.getByRole('form', { name: 'Input' }).getByRole('textbox').first()
   await page.getByRole('button', { name: 'Go live' }).waitFor()
@@ -59,7 +61,7 @@ test('an outside credential becomes a placeholder before it is stored', async ({
   await page.getByRole('tab', { name: 'Send' }).click()
   await line.fill("curl 'localhost:3000/ping?key=REAL-one' -H 'Authorization: Bearer REAL-two'")
   await line.press('Enter')
-  await expect(page.getByText('The value of key, authorization was replaced')).toBeVisible()
+  await expect(page.getByText('outside the lab: key, authorization.')).toBeVisible()
   await expect(page.getByRole('region', { name: 'Response' })).toContainText('404 Not Found')
   await expect(line).toHaveValue(/^GET \/ping\?key=placeholder-\w+$/)
   const file = path.join(orrery.dataFolder, 'inputs.jsonl')

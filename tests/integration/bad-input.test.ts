@@ -49,15 +49,24 @@ test('the color codes in a service’s log do not reach the output', async () =>
   expect(out).not.toContain('\x1b')
 })
 
-test.skipIf(process.platform === 'win32')('a verdict appears if its file cannot be saved', async () => {
-  const folder = createFolder({ 'results/keep': '' })
-  const file = path.join(folder, 'results', 'result.json')
-  // The program moves the folder, so every later write fails.
-  const program = `account=mv "${folder}/results" "${folder}/moved"; echo moved it; false`
-  const exercise = ['exercise', 'idempotency', 'store-key-atomically']
-  const { code, out, error } = await runOrreryCli(...exercise, '--service', program, '--result', file)
-  expect(out).toContain('moved it')
-  expect(error).toContain(`${file} could not be saved`)
-  expect(error).not.toMatch(/^\s+at /m)
-  expect(code).toBe(1)
-})
+test.skipIf(process.platform === 'win32')(
+  'a verdict appears if its file cannot be saved',
+  async () => {
+    const folder = createFolder({ 'results/keep': '' })
+    const file = path.join(folder, 'results', 'result.json')
+    // The program moves the folder, so every later write fails.
+    const program = `account=mv "${folder}/results" "${folder}/moved"; echo moved it; false`
+    const exercise = ['exercise', 'idempotency', 'store-key-atomically']
+    const { code, out, error } = await runOrreryCli(
+      ...exercise,
+      '--service',
+      program,
+      '--result',
+      file,
+    )
+    expect(out).toContain('moved it')
+    expect(error).toContain(`${file} could not be saved`)
+    expect(error).not.toMatch(/^\s+at /m)
+    expect(code).toBe(1)
+  },
+)

@@ -68,7 +68,7 @@ test('--send keeps a token that the run issues, and replaces the others', async 
     { method: 'GET /me?key=REAL-three', headers: { 'x-auth': 'REAL-four' } },
   ])
   expect(responses.map(({ status }) => status)).toEqual(statuses)
-  expect(error).toContain('The value of password, key, x-auth was replaced')
+  expect(error).toContain('outside the lab: password, key, x-auth.')
   expectPrivateReplay(file)
   expect((await runOrreryCli('replay', file, '--lab', lab)).out).toContain('identical')
 })
@@ -81,7 +81,7 @@ test('a live lab accepts its own tokens and correct logins', async () => {
   for (const token of [await responses[2]!.text(), 'REAL-three'])
     responses.push(await fetch(`${live.http.api}/me`, { headers: { 'x-auth': token } }))
   expect(responses.map(({ status }) => status)).toEqual(statuses)
-  await live.waitFor(/The value of x-auth was replaced/)
+  await live.waitFor(/outside the lab: x-auth/)
   await live.stop()
   expectPrivateReplay(live.file)
 })

@@ -1,5 +1,5 @@
 /** Each exercise that declares `editable` has its own saved answer in the app. */
-import { adoptDataFolder } from '../support/adopt-data-folder.ts'
+
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -10,6 +10,7 @@ import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
+import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 

@@ -57,26 +57,30 @@ test('replay and compare need approval only for a file with unknown code', async
 /** util-linux's `script` gives a command a pseudo-terminal. */
 const hasScript = String(spawnSync('script', ['--version']).stdout).includes('util-linux')
 
-test.runIf(hasScript)('asks in a terminal, and runs the code only after a yes', async () => {
-  const file = await saveRun('asked.orrery', 'retry')
-  const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
-  const code = { 'shop.ts': [...shipped.split('\n'), '// Another person wrote this.'] }
-  writeFileSync(at('asked.orrery'), JSON.stringify({ ...file, code }))
-  const command = `"${process.execPath}" out/workers/cli.js replay "${at('asked.orrery')}"`
-  // The last two are Ctrl-C and Ctrl-D.
-  const exitCodes = { 'y\r': 0, 'no\r': 2, '\r': 2, '\x03': 2, '\x04': 2 }
-  for (const [keys, expected] of Object.entries(exitCodes)) {
-    const terminal = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'])
-    let screen = ''
-    terminal.stdout.on('data', (text) => {
-      screen += text
-    })
-    await expect.poll(() => screen, { timeout: 60_000 }).toMatch(/shop\.ts.*Run it\? \[y\/N\]/s)
-    terminal.stdin.write(keys)
-    expect((await once(terminal, 'close'))[0], screen).toBe(expected)
-    expect(screen).toContain(expected === 0 ? 'replayed: identical' : 'was not run')
-  }
-}, 120_000)
+test.runIf(hasScript)(
+  'asks in a terminal, and runs the code only after a yes',
+  async () => {
+    const file = await saveRun('asked.orrery', 'retry')
+    const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
+    const code = { 'shop.ts': [...shipped.split('\n'), '// Another person wrote this.'] }
+    writeFileSync(at('asked.orrery'), JSON.stringify({ ...file, code }))
+    const command = `"${process.execPath}" out/workers/cli.js replay "${at('asked.orrery')}"`
+    // The last two are Ctrl-C and Ctrl-D.
+    const exitCodes = { 'y\r': 0, 'no\r': 2, '\r': 2, '\x03': 2, '\x04': 2 }
+    for (const [keys, expected] of Object.entries(exitCodes)) {
+      const terminal = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'])
+      let screen = ''
+      terminal.stdout.on('data', (text) => {
+        screen += text
+      })
+      await expect.poll(() => screen, { timeout: 60_000 }).toMatch(/shop\.ts.*Run it\? \[y\/N\]/s)
+      terminal.stdin.write(keys)
+      expect((await once(terminal, 'close'))[0], screen).toBe(expected)
+      expect(screen).toContain(expected === 0 ? 'replayed: identical' : 'was not run')
+    }
+  },
+  120_000,
+)
 
 test('needs no approval for the starting code of an exercise', async () => {
   const file = await saveRun(

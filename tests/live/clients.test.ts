@@ -173,7 +173,7 @@ describe.skipIf(!hasClients)('a live lab', { timeout: 300_000 }, () => {
         `${url.replace('127.0.0.1', 'localhost')} -b other=app -H 'Authorization: Bearer s3cr'`,
       ),
     ).toBe('404')
-    await lab.waitFor(/The value of authorization was replaced/)
+    await lab.waitFor(/outside the lab: authorization/)
     await lab.stop()
     const [{ inputs }] = JSON.parse(readFileSync(lab.file, 'utf8')).faults
     expect(inputs).toMatchObject([{ method: 'GET /' }, { kind: 'stop' }])

@@ -25,7 +25,7 @@ describe.skipIf(process.platform === 'win32')('serve --save', () => {
   test('writes a private file as the run grows, which replays after a kill', async () => {
     const lab = await serveLab('retry')
     await placeOrder(lab.http.shop, 'mine-1')
-    await lab.waitFor(/authorization was replaced/)
+    await lab.waitFor(/outside the lab: authorization/)
     await placeOrder(lab.http.shop, 'mine-2')
     await expect.poll(() => readText(lab.file), patience).toContain('mine-2')
     lab.child.kill('SIGKILL')

@@ -142,7 +142,14 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
   const limits = { ...spec.limits, cpuMs: Number.MAX_SAFE_INTEGER }
   const job = supervisor.run(
     { ...spec, limits, live: { checks, views, routes, hasFixedDate: settings.fixedDate } },
-    (report) => (report.type === 'live' ? record(report) : options.onReport?.(report)),
+    (report) => {
+      if (report.type === 'live') return record(report)
+      // The user can copy a token from any event, such as a request of the scenario's traffic.
+      if (report.type === 'trace')
+        for (const { bytes } of report.payloads)
+          credentials.addResponse(Buffer.from(bytes).toString('latin1'))
+      options.onReport?.(report)
+    },
   )
 
   async function finish(done: RunDoneReport): Promise<EndedLiveRun> {

@@ -121,5 +121,5 @@ export class CredentialReplacer {
 }
 
 export const formatReplacementNotice = (names: Iterable<string>): string =>
-  `The value of ${[...names].join(', ')} was replaced with a placeholder, because it may be a ` +
-  'credential from outside the lab.'
+  'Placeholders replace these possible credentials from outside the lab: ' +
+  `${[...names].join(', ')}.`

@@ -315,7 +315,9 @@ export function parseLiveBlock(line: string): Omit<LiveMarkdownBlock, 'at'> | nu
   const match = /^\{(\w+)((?:\s+[\w-]+=(?:"[^"]*"|[^\s"]+))*)\s*\}$/.exec(line.trim())
   if (!match || !liveNames.has(match[1]!)) return null
   const settings: Record<string, string> = {}
-  for (const [, key, quoted, bare] of match[2]!.matchAll(/(?<![\w-])([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g)) {
+  for (const [, key, quoted, bare] of match[2]!.matchAll(
+    /(?<![\w-])([\w-]+)=(?:"([^"]*)"|([^\s"]+))/g,
+  )) {
     settings[key!] = quoted ?? bare!
   }
   return { kind: 'live', name: match[1] as LiveMarkdownBlock['name'], settings }

@@ -21,7 +21,12 @@ export function OwnCodeDialog() {
       .then(() => isOwn && location.reload(), showError)
   }
   return (
-    <Dialog open={isOpen} onClose={() => setIsOpen(false)} title={t('consent.ownTitle')}>
+    <Dialog
+      open={isOpen}
+      onClose={() => setIsOpen(false)}
+      title={t('consent.ownTitle')}
+      className="consent-question"
+    >
       <p>
         {t('consent.ownQuestion')} {t('consent.warning')}
       </p>

@@ -11,7 +11,7 @@ import { getRpcClient, showNotice } from '../../base/store/rpc-client-and-notice
 import { listActiveInputs } from '../../base/store/saved-inputs.ts'
 import { runStore } from '../current-run/run-store.ts'
 
-/** Replaces the credentials that are not in the lab, its edits, its inputs, or the displayed run. */
+/** Replaces each credential that is not in the lab, its edits, its inputs, or the shown run. */
 export async function replaceCredentials(lab: string, typed: UserInput): Promise<UserInput> {
   const { reader, result } = runStore.state
   const stored = listStrings([labStore.get().edits, listActiveInputs()])

@@ -2,7 +2,10 @@ import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import { failOnViolationFlags, parseFailOnViolation } from './fail-on-violation.ts'
 import { type CliFlagValues, UsageError } from './usage-error.ts'
 
-const flagsByAction = { new: ['json', 'example'], test: ['json', ...Object.keys(failOnViolationFlags)] }
+const flagsByAction = {
+  new: ['json', 'example'],
+  test: ['json', ...Object.keys(failOnViolationFlags)],
+}
 
 export interface BoardArgs {
   readonly action: keyof typeof flagsByAction

@@ -269,7 +269,7 @@ test.each([
   ['sweep a --shard 1/2', false],
   ['challenge run a d', false],
   ['run a', false],
-  ['step a', false],
+  ['step a --request 1', false],
   ['trace a --format csv -o f', false],
 ])('the exit code of %s depends on the verdict by default: %s', (line, isDefault) => {
   const isOn = (flag: string) => Boolean(Object(parseLine(line + flag)).failOnViolation)

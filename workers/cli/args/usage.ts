@@ -2,12 +2,7 @@
 import { cliCommandPrefix, isDesktopProgram, openAppCommand } from '../program-name.ts'
 import { failOnViolationFlags } from './fail-on-violation.ts'
 import type { CliFlagDefinition } from './flag-definition.ts'
-import {
-  type CliCommandName,
-  flagsByCommand,
-  jsonFlag,
-  runFlags,
-} from './flags.ts'
+import { type CliCommandName, flagsByCommand, jsonFlag, runFlags } from './flags.ts'
 
 /** The syntax and description of each form of each command, in display order. */
 const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, string>>>> = {
@@ -86,7 +81,8 @@ function formatFlag(
 function formatCommand(command: CliCommandName): string {
   const forms = Object.entries(commandForms[command])
   const ownFlags = Object.entries(flagsByCommand[command]).filter(
-    ([name, flag]) => flag !== runFlags[name] && flag !== jsonFlag && !(name in failOnViolationFlags),
+    ([name, flag]) =>
+      flag !== runFlags[name] && flag !== jsonFlag && !(name in failOnViolationFlags),
   )
   return [
     ...forms.map(([syntax, description]) => formatRow(2, syntax, description)),

@@ -26,8 +26,8 @@ import {
   sharedManifestFile,
 } from '../../../app/model/lab/shared-manifest.ts'
 import { isProtoFile } from '../../../app/model/protobuf/generate-module.ts'
-import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { maxTextCharacters } from '../../../app/model/protocol/input-limits.ts'
+import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { readLimitedText } from '../args/read-text-argument.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'

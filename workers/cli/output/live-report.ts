@@ -3,6 +3,7 @@ import {
   listGrpcCommands,
 } from '../../../app/analysis/inputs/shell-commands.ts'
 import type { LiveAccess, LiveActivity } from '../../../app/model/protocol/live-types.ts'
+import { escapeControls } from '../../../app/model/trace/remove-terminal-codes.ts'
 import { escapeControlCharacters } from './input-report.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -56,8 +57,4 @@ export function formatLiveActivity(entry: LiveActivity): string | null {
 }
 
 /** JSON leaves some of the characters that can control a terminal unescaped. */
-export const formatJsonLine = (value: object): string =>
-  JSON.stringify(value).replace(
-    /\p{Cc}/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
+export const formatJsonLine = (value: object): string => escapeControls(JSON.stringify(value))

@@ -9,7 +9,7 @@ import {
 import { UsageError } from '../args/usage-error.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
 import { writeRunAsReplay } from '../output/save-replay.ts'
-import { assertWritableFile, writeFileFromChunks } from '../output/write-file.ts'
+import { assertWritableFile, privateFileMode, writeFileFromChunks } from '../output/write-file.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import type { GradedProgram } from './create-program-report.ts'
 
@@ -62,7 +62,7 @@ export class ResultFileWriter {
       at: new Date().toISOString(),
       ...content,
     }
-    const write = () => writeFileFromChunks(this.#file, [JSON.stringify(result)])
+    const write = () => writeFileFromChunks(this.#file, [JSON.stringify(result)], privateFileMode)
     this.#writing = this.#writing.then(write, write)
     return this.#writing
   }

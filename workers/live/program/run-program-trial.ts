@@ -2,7 +2,7 @@
  * Runs one scenario with an outside program in the place of a service, and records what happens.
  * The command comes only from the caller. The lab process asks for starts, but never learns it.
  */
-import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
+
 import type { LiveCommand, LiveReport, LiveSystem } from '../../../app/model/protocol/live-types.ts'
 import {
   type ProcessCommand,
@@ -14,6 +14,7 @@ import {
 import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { LiveRecording } from '../../../app/model/sdk/orrery.d.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
+import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
 import { CredentialLog } from '../credential-log.ts'
