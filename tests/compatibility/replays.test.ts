@@ -15,8 +15,7 @@ type Call = ReturnType<typeof openDataFolder>['call']
 
 /** Makes the window's calls, and compares what they return with the stored JSON. */
 async function expectOpens(call: Call, source: ApiParams<'readReplay'>, text: string) {
-  // Every database is embedded, so Orrery ignores whether a program's database was on a server.
-  const stored = JSON.parse(text, (key, value) => (key === 'usesServer' ? undefined : value))
+  const stored = JSON.parse(text)
   const label = `${stored.lab} ${stored.fingerprint}`
   const { replay, view, run, cannotRun } = await call('readReplay', source)
   const { variant, scenario, seed, fingerprint, knobs = {}, faults = [] } = stored

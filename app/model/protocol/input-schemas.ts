@@ -231,10 +231,11 @@ const liveInputSchema = z.discriminatedUnion('kind', [
 const liveRecordingSchema = z.strictObject({
   kind: z.literal('live'),
   program: z.optional(
-    // Stored recordings also have the key `usesServer`, which is ignored.
-    z.object({
+    z.strictObject({
       service: name,
       handlers: z.optional(z.array(z.string())),
+      // Stored recordings have this key, which is ignored.
+      usesServer: z.optional(z.boolean()),
     }),
   ),
   epochMs: z.int().min(0),

@@ -95,7 +95,7 @@ export class ReplicationLog {
     return this.addTransaction(this.#collectSchemaChanges(job), committedUs)
   }
 
-  /** Appends the rows that were added since the last transaction. Returns whether it had a change. */
+  /** Appends the rows that were added since the last transaction. Returns false if it is empty. */
   addTransaction(schemaChanges: readonly SchemaChange[], committedUs: number): boolean {
     const rows = this.#rows
     if (schemaChanges.length === 0 && rows.listTables().length === 0) return false
