@@ -106,14 +106,21 @@ function formatEnum(file: ProtoFile, declared: ProtoEnum, location: string): str
   // `STATUS_PAID` becomes `Status.PAID` if all values have that prefix.
   const prefix = new RegExp(`^${declared.name.replace(/(?!^)[A-Z]/g, '_$&')}_(?=\\D)`, 'i')
   const sharesPrefix = values.every((value) => prefix.test(value.name))
-  const members = values.map((value) => {
-    const key = sharesPrefix ? value.name.replace(prefix, '') : value.name
-    return `  ${escapeProperty(key)}: ${value.number},\n`
-  })
-  return `export const ${name} = {
-${members.join('')}} as const
+  const members = values.map(({ name, number }) => ({
+    key: escapeProperty(sharesPrefix ? name.replace(prefix, '') : name),
+    number,
+  }))
+  const types = members.map(({ key, number }) => `  readonly ${key}: ${number}\n`)
+  const entries = members.map(
+    ({ key, number }) => `  ${key}: ${number},\n  '${number}': '${key}',\n`,
+  )
+  // The object equals the one that an `enum` compiles to. Node.js cannot run that syntax itself.
+  return `export const ${name}: {
+${types.join('')}  readonly [value: number]: string
+} = {
+${entries.join('')}}
 
-export type ${name} = (typeof ${name})[keyof typeof ${name}]
+export type ${name} = ${members.map(({ number }) => number).join(' | ')}
 
 export const ${getSchemaName(file, fullName)}: $g.GenEnum<${name}> = enumDesc(${location})`
 }
