@@ -141,6 +141,82 @@ test.each(['createConnectTransport', 'createGrpcWebTransport'])(
   },
 )
 
+const feedProto = `syntax = "proto3";
+enum Plan { PLAN_UNSPECIFIED = 0; PLAN_FREE = 4; PLAN_CLOSED = -1; }
+message Item { string text = 1; int32 code = 2; int32 bytes = 3; }
+service Feed { rpc Get(Item) returns (Item); rpc List(Item) returns (stream Item); }`
+
+function runFeed(transport: string, client: string, checks = '') {
+  const spec = createProgramSpec(
+    {
+      'proto/feed.proto': feedProto,
+      'feed.ts': `import { createServer } from 'node:http'
+import { ConnectError } from '@connectrpc/connect'
+import { connectNodeAdapter } from '@connectrpc/connect-node'
+import { log, sleep } from 'orrery'
+import { Feed } from './proto/feed_pb.js'
+function get({ code }) { if (code) throw new ConnectError('no', code); return {} }
+async function* list(item) {
+  try {
+    for (let n = 0; n < 3; n++) { yield { text: 'a'.repeat(item.bytes) }; await sleep(20) }
+    get(item)
+  } finally { log('released') }
+}
+createServer(connectNodeAdapter({ routes: (router) => router.service(Feed, { get, list }) })).listen(3000)`,
+      'app.ts': `import { Code, createClient } from '@connectrpc/connect'
+import { ${transport} } from '@connectrpc/connect-node'
+import { handle, log } from 'orrery'
+import { Feed, Plan } from './proto/feed_pb'
+const feed = createClient(Feed, ${transport}({ baseUrl: 'http://feed:3000', httpVersion: '1.1' }))
+const read = async (item) => { for await (const _ of feed.list(item)); }
+handle('go', async (n) => { if (n === 1) { ${client} } })`,
+    },
+    '{ app: {}, feed: {} }',
+  )
+  const files = {
+    ...spec.lab.files,
+    'checks.ts': `import { always, sql } from 'orrery'\nexport default [${checks}]`,
+  }
+  return runProgram(supervisor, { ...spec, lab: { ...spec.lab, files } })
+}
+
+test.each([
+  ['createGrpcWebTransport', 'feed.get', 0],
+  ['createGrpcWebTransport', 'read', 10],
+  ['createGrpcWebTransport', 'read', 400_000],
+  ['createConnectTransport', 'read', 10],
+  ['createConnectTransport', 'read', 400_000],
+])('the status decides the outcome with %s and %s of %i bytes', async (transport, send, bytes) => {
+  const { result, texts } = await runFeed(
+    transport,
+    `for (const code of [Code.Unavailable, Code.NotFound, 0])
+      log(await ${send}({ code, bytes: ${bytes} }).then(() => 'OK', (error) => Code[error.code]))`,
+    `always('outcomes', (run) => {
+      const calls = run.calls('feed').map(({ outcome, http }) => outcome + ' ' + (http.rpcStatus ?? 'OK'))
+      const counts = ['failed', 503, 404, 200].map((name) => run.metric('feed.HTTP.' + name).count)
+      return [{ because: [...calls, ...counts].join(), event: 1 }]
+    })`,
+  )
+  expect(texts.filter((text) => text !== 'released')).toEqual(['Unavailable', 'NotFound', 'OK'])
+  expect(JSON.stringify(result.checks)).toContain('failed UNAVAILABLE,ok NOT_FOUND,ok OK,1,1,1,1')
+})
+
+test('a canceled stream runs the finally block of its handler', async () => {
+  const { texts } = await runFeed(
+    'createConnectTransport',
+    `const controller = new AbortController()
+    try { for await (const _ of feed.list({}, { signal: controller.signal })) controller.abort() }
+    catch (error) { log(Code[error.code]) }`,
+  )
+  expect(texts).toEqual(['Canceled', 'released'])
+})
+
+test('a generated enum has the members of a TypeScript enum', async () => {
+  const { texts } = await runFeed('createConnectTransport', `enum Declared { UNSPECIFIED = 0, FREE = 4, CLOSED = -1 }
+    for (const text of [JSON.stringify(Plan), JSON.stringify(Declared), Plan[Plan.CLOSED]]) log(text)`)
+  expect(texts).toEqual([texts[1], expect.stringContaining('"4":"FREE"'), 'CLOSED'])
+})
+
 test('refuses the transport of gRPC, and names the alternative', async () => {
   const { result } = await runEcho('createGrpcTransport')
   expect(result.error?.message).toMatch(/HTTP\/2.*not available.*createConnectTransport/)

@@ -1,4 +1,5 @@
 /** Confirms the results of the programs on Node.js 24 with PostgreSQL, RabbitMQ, and Redis. */
+
 import os from 'node:os'
 import path from 'node:path'
 import { createClient } from '@redis/client'
@@ -18,7 +19,9 @@ import {
   startExistingServers,
 } from '../servers/existing-servers.ts'
 import { currentNode } from '../support/current-node.ts'
+import { blockingPrograms } from './blocking-programs.ts'
 import { databasePrograms, overlappingPrograms } from './database-programs.ts'
+import { disconnectPrograms } from './disconnect-programs.ts'
 import { eventLoopPrograms } from './event-loop-programs.ts'
 import { httpPrograms } from './http-programs.ts'
 import { usesPackage } from './program-types.ts'
@@ -31,6 +34,8 @@ const programs = [
   ...eventLoopPrograms,
   ...streamPrograms,
   ...httpPrograms,
+  ...disconnectPrograms,
+  ...blockingPrograms,
 ]
 const withServers = programs.filter((program) =>
   ['pg', 'amqplib', 'redis'].some((name) => usesPackage(program, name)),

@@ -46,19 +46,47 @@ export function addEnvelope(bytes: string): string {
   return String.fromCharCode(envelopeFlags.message, ...length) + bytes
 }
 
+function readEnvelopeLength(bytes: string, offset: number): number {
+  const lengthBytes = [...bytes.slice(offset + 1, offset + envelopeHeaderBytes)]
+  return lengthBytes.reduce((length, byte) => length * 256 + byte.charCodeAt(0), 0)
+}
+
 /** `rest` has the bytes after the last complete envelope. */
 export function splitEnvelopes(bytes: string): { envelopes: Envelope[]; rest: string } {
   const envelopes: Envelope[] = []
   let offset = 0
   while (offset + envelopeHeaderBytes <= bytes.length) {
     const start = offset + envelopeHeaderBytes
-    const lengthBytes = [...bytes.slice(offset + 1, start)]
-    const end = start + lengthBytes.reduce((length, byte) => length * 256 + byte.charCodeAt(0), 0)
+    const end = start + readEnvelopeLength(bytes, offset)
     if (end > bytes.length) break
     envelopes.push({ flags: bytes.charCodeAt(offset), bytes: bytes.slice(start, end) })
     offset = end
   }
   return { envelopes, rest: bytes.slice(offset) }
+}
+
+/** Finds the end of a stream without keeping its messages. */
+export class StreamEndFinder {
+  /** The bytes from the start of the current envelope, unless it is a message. */
+  tail = ''
+  #skippedBytes = 0
+
+  add(bytes: Uint8Array): void {
+    for (let offset = 0; offset < bytes.length; ) {
+      if (this.#skippedBytes > 0) {
+        const count = Math.min(this.#skippedBytes, bytes.length - offset)
+        this.#skippedBytes -= count
+        offset += count
+        continue
+      }
+      this.tail += String.fromCharCode(bytes[offset++]!)
+      if (this.tail.length !== envelopeHeaderBytes) continue
+      if (this.tail.charCodeAt(0) & (envelopeFlags.connectEnd | envelopeFlags.grpcWebTrailers))
+        continue
+      this.#skippedBytes = readEnvelopeLength(this.tail, 0)
+      this.tail = ''
+    }
+  }
 }
 
 export const isTrailerEnvelope = ({ flags }: Envelope): boolean =>

@@ -2088,6 +2088,11 @@ export interface HttpCallView {
   readonly path: string
   /** The status code, or undefined if no response reached the caller. */
   readonly status: number | undefined
+  /**
+   * The status of a gRPC-Web call or the error of a Connect stream, such as `NOT_FOUND`. The HTTP
+   * status of both is always 200.
+   */
+  readonly rpcStatus?: string
   readonly request: HttpMessageView
   /** Undefined if no response reached the caller. */
   readonly response: HttpMessageView | undefined

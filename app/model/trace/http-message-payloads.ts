@@ -1,7 +1,8 @@
 /**
  * The HTTP messages that calls carry. An HTTP request is a call that is named after its method and
  * route, such as `GET /orders/:id`. A response with a status below 500 is the payload of a `reply`
- * row. Any other response is the `response` field in the payload of a `fail` row.
+ * row. Any other response is the `response` field in the payload of a `fail` row. The status of an
+ * RPC takes the place of the HTTP status here.
  */
 
 /** Marks a payload as an HTTP message. */
@@ -63,6 +64,8 @@ export interface HttpResponseMessage extends HttpMessage {
   readonly status: number
   /** Present only if it is not the standard reason phrase. */
   readonly statusText?: string
+  /** The status at the end of an RPC stream whose body is too large to be repeated here. */
+  readonly rpcStatus?: string
 }
 
 function isHttpMessage(value: unknown): value is HttpMessage {

@@ -20,7 +20,8 @@ export interface ResponseStatus {
 /** Returns the name of the status that a response has in addition to its HTTP status of 200. */
 export function readRpcStatus(response: HttpResponseMessage): string | undefined {
   if (response.status !== 200 || !hasEnvelopes(readContentType(response))) return undefined
-  return readEndStatus(readBodyBytes(response), response.headers['grpc-status'])
+  const { rpcStatus, headers } = response
+  return rpcStatus ?? readEndStatus(readBodyBytes(response), headers['grpc-status'])
 }
 
 export function describeStatus(httpStatus: number, rpcStatus: string | undefined): ResponseStatus {

@@ -142,6 +142,7 @@ export const runSqlTables: readonly RunSqlTable[] = [
         ['status', 'integer', 'The status code, or null if no response arrived'],
         ['response_headers', 'jsonb', 'The response headers, with lowercase names'],
         ['response_body', 'text', 'The response body, if it is text'],
+        ['rpc_status', 'text', 'The status of a gRPC-Web call, or the error of a Connect stream'],
       ]),
     ],
   },

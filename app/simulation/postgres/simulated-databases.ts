@@ -7,6 +7,7 @@ import {
   getInstanceDatabaseName,
   type SimulationDatabaseApi,
 } from '../engine/database-interface.ts'
+import { sendWhenUnblocked } from '../engine/instances/blocked-instance.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
 import { warnAboutLimit } from '../engine/limit-warnings.ts'
@@ -273,15 +274,10 @@ export class SimulatedDatabases
     const row = sim.record(EventKind.query, lane, target, nameId, line, sim.span, sim.request, 0)
     if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
-    sim.scheduler.add(
-      this.#getArrivalUs(instance, job.databaseName, sim.now),
-      ScheduledActionCode.statement,
-      null,
-      job,
-      null,
-      row,
-      job.request,
-    )
+    sendWhenUnblocked(sim, instance, () => {
+      const arrivalUs = this.#getArrivalUs(instance, job.databaseName, sim.now)
+      sim.scheduler.add(arrivalUs, ScheduledActionCode.statement, null, job, null, row, job.request)
+    })
     if (instance.meter === null || request.control === 'connect') return
     instance.meter.chargeSend(measureParamBytes(request), request.line)
   }

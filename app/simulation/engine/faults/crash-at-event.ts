@@ -60,6 +60,7 @@ export class EventCrashTriggers {
           stoppedInstance: instance.alive ? instance : null,
         })
         instance.alive = false
+        instance.acceptedWrites.clear()
       }
     }
     this.next = this.#waiting[0]?.row ?? Number.POSITIVE_INFINITY

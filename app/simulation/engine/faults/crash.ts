@@ -11,6 +11,7 @@ import type { Replica, ServiceInstance } from '../instances/instance.ts'
 import { markReplicaStopped, notifyReplicaRequesters } from '../instances/shutdown.ts'
 import { msToUs } from '../instances/timers.ts'
 import { warnAboutLimit } from '../limit-warnings.ts'
+import { flushAcceptedWrites } from '../rpc/accepted-writes.ts'
 import { closeConnectionsOfClient } from '../rpc/client-disconnect.ts'
 import { abandonPendingRequest } from '../rpc/request-retransmission.ts'
 import { listUnsettledCalls, notifyCallFailure, type RpcContext } from '../rpc/send-request.ts'
@@ -161,6 +162,7 @@ export function crashInstance(
   restartAfterUs: number,
   line = 0,
 ): void {
+  flushAcceptedWrites(instance)
   if (!instance.alive) return
   instance.alive = false
   instance.crashedUs = sim.now

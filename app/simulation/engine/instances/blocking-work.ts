@@ -1,6 +1,9 @@
 /** Implements `work` with the option `blocking`, which stands for synchronous computation. */
+
 import { EventKind } from '../../../model/trace/format.ts'
+import { flushAcceptedWrites } from '../rpc/accepted-writes.ts'
 import { type CoroutineContext, resumeContinuation } from '../rpc/resume-continuation.ts'
+import { holdUnwrittenRequests } from '../rpc/unwritten-requests.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { AwaitContinuation, ServiceInstance } from './instance.ts'
 import { isTimerTurn, orderEventsAfterBlocking, resumeInstance } from './pause.ts'
@@ -14,6 +17,9 @@ export function scheduleBlockingWork(
   line: number,
   waiter: AwaitContinuation,
 ): void {
+  flushAcceptedWrites(instance)
+  // A crash can follow a response.
+  if (!instance.alive) return
   const { scheduler, request } = sim
   const { lane, processor } = instance
   const fullSpeedUs = Math.min(msToUs(ms), maxWorkUs)
@@ -24,10 +30,13 @@ export function scheduleBlockingWork(
   if (sim.now > instance.blockedUntilUs) instance.wasBlockedByTimer = isTimerTurn(sim)
   instance.blockedUntilUs = Math.max(sim.now, instance.blockedUntilUs) + us
   instance.blockingJobs++
+  instance.blockingLine = line
   instance.paused = true
+  holdUnwrittenRequests(sim, instance)
   processor.begin(us, instance.blockedUntilUs)
 
   const continueCaller = (): void => {
+    if (instance.blockingJobs === 0) for (const send of instance.heldSends.splice(0)) send()
     sim.enter(instance, row, request)
     sim.span = sim.record(EventKind.worked, lane, 0, 0, 0, row, request, 0)
     resumeContinuation(sim, waiter, undefined)

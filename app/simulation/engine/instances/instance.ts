@@ -154,8 +154,15 @@ interface ProcessListeners {
   endOnUnhandledSigterm(): void
 }
 
-interface BufferedRequest {
+export interface RequestInTransit {
   readonly call: RpcCall
+  /** The copy that the network has made. */
+  readonly duplicate?: RpcCall | undefined
+  /** Schedules another arrival, as if the request left now. It is null if the request is lost. */
+  readonly resend: (() => void) | null
+}
+
+export interface BufferedRequest extends RequestInTransit {
   readonly sentRow: number
   readonly sentAt: number
   readonly turn: number
@@ -188,6 +195,12 @@ export class ServiceInstance {
   readonly attempts = new Set<RpcCall>()
   /** The latest requests of `fetch` and of Redis clients, which may not have been written yet. */
   readonly bufferedRequests: BufferedRequest[] = []
+  /** Each function sends bytes that the code has written, but that have not left yet. */
+  readonly acceptedWrites = new Set<() => void>()
+  /** The messages that leave when the blocking work ends. */
+  readonly heldSends: (() => void)[] = []
+  /** The source line of the latest blocking work. */
+  blockingLine = 0
   /** The time at which each client closes its idle HTTP connection to this instance. */
   readonly idleConnections = new Map<ServiceInstance, number>()
   /** The open ends of ordered connections. Null until the instance has had one. */
@@ -307,6 +320,8 @@ export class RpcCall implements OperationWithDeadline {
   untracedIndex = 0
   /** The retransmission state, if the request did not get through immediately. */
   attempt: RequestRetransmission | null = null
+  /** The number of scheduled arrivals that do not count, because the request left later. */
+  staleArrivals = 0
   /** The time at which an HTTP server learns that the caller has gone, or −1. */
   closesAt = -1
   /** The second argument of the HTTP handler, once it has started. */

@@ -2,12 +2,14 @@
 
 import { isHttpRequest } from '../../../model/trace/http-message-payloads.ts'
 import { type CrashFaultContext, crashInstance } from '../faults/crash.ts'
+import { flushAcceptedWrites } from '../rpc/accepted-writes.ts'
 import { detachCallFromInstance } from '../rpc/call-object-pool.ts'
 import { findHttpCall } from '../rpc/client-disconnect.ts'
 import { hasIdleConnection } from '../rpc/keep-alive.ts'
 import { listUnsettledCalls, notifyCallFailure } from '../rpc/send-request.ts'
 import { discardUnwrittenRequests } from '../rpc/unwritten-requests.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import { refuseWhileBlocked } from './blocked-instance.ts'
 import type { RpcCall, ServiceInstance } from './instance.ts'
 import { stopInstance } from './launch-and-drain.ts'
 import { findOpenHandle } from './open-handles.ts'
@@ -49,6 +51,9 @@ export class ProcessControl {
     instance: ServiceInstance,
     { reason, line, restartAfterUs, isRequested }: ProcessExit,
   ): void {
+    if (isRequested && instance.alive && instance.blockingJobs > 0)
+      refuseWhileBlocked(this.#sim, instance, 'exit')
+    flushAcceptedWrites(instance)
     if (!instance.alive) return
     instance.hasExited = true
     discardUnwrittenRequests(this.#sim, instance)
@@ -75,6 +80,7 @@ export class ProcessControl {
   closeHttpConnections(instance: ServiceInstance, scope: 'all' | 'idle'): void {
     instance.idleConnections.clear()
     if (scope === 'idle') return
+    flushAcceptedWrites(instance)
     for (const call of listHttpRequests(instance)) this.#closeConnection(instance, call)
   }
 

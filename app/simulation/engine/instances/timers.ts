@@ -1,9 +1,11 @@
 /** Implements `sleep`, `work`, and timers in virtual time. */
+
 import { EventKind } from '../../../model/trace/format.ts'
 import { type CoroutineContext, resumeContinuation } from '../rpc/resume-continuation.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
+import { getRemainingBlockUs } from './blocked-instance.ts'
 import type { AwaitContinuation, ServiceInstance } from './instance.ts'
 
 /** Converts milliseconds to whole microseconds. Negative values and NaN become 0. */
@@ -22,7 +24,7 @@ export function scheduleSleep(
   const row = sim.record(EventKind.sleep, instance.lane, 0, 0, line, sim.span, sim.request, us)
   if (us === Number.POSITIVE_INFINITY) return
   sim.scheduler.add(
-    sim.now + us,
+    sim.now + getRemainingBlockUs(sim, instance) + us,
     ScheduledActionCode.wake,
     instance,
     waiter,
@@ -73,8 +75,9 @@ function startJob(
   request: number,
 ): void {
   const us = Math.round(fullSpeedUs * instance.slowdownFactor)
-  instance.processor.begin(us, sim.now + us)
-  sim.scheduler.add(sim.now + us, ScheduledActionCode.worked, instance, waiter, null, row, request)
+  const endUs = sim.now + getRemainingBlockUs(sim, instance) + us
+  instance.processor.begin(us, endUs)
+  sim.scheduler.add(endUs, ScheduledActionCode.worked, instance, waiter, null, row, request)
 }
 
 /** Starts the next waiting job if a core is free. */
@@ -119,7 +122,7 @@ export function startTimer(
 ): void {
   const row = sim.record(EventKind.timer, instance.lane, 0, 0, line, sim.span, sim.request, us)
   sim.scheduler.add(
-    sim.now + us,
+    sim.now + getRemainingBlockUs(sim, instance) + us,
     ScheduledActionCode.fire,
     instance,
     timer,

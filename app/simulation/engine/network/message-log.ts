@@ -6,6 +6,7 @@
 import { EventKind } from '../../../model/trace/format.ts'
 import { messageLogFieldCount } from '../../../model/trace/indexes/network-link-messages.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
+import { refuseWhileBlocked } from '../instances/blocked-instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -119,6 +120,9 @@ export function createMessageSender(
     connectionMode = 'open',
     isConfirmation = false,
   ) => {
+    const { current } = sim
+    if (current?.blockingJobs && current.lane === from && current.alive)
+      refuseWhileBlocked(sim, current, 'send or acknowledge a message')
     const outcome = sim.network.send(sim.now, from, to, connectionMode, bytes)
     log?.sent(span, from, to, isConfirmation)
     if (outcome.reason === '') return outcome

@@ -1,5 +1,6 @@
 /** Long-lived connections between two instances. They know nothing about the protocol on top. */
 
+import { sendWhenUnblocked } from '../instances/blocked-instance.ts'
 import type { Replica, ServiceInstance } from '../instances/instance.ts'
 import { defineLazyStream, randomStreamIds } from '../random.ts'
 import { Deque } from '../scheduler/deque.ts'
@@ -82,15 +83,19 @@ class SimulatedConnectionEnd implements ConnectionEnd {
   send(bytes: number, name: number, row: number, request: number, deliver: () => void): void {
     if (!this.isOpen) return
     const { lane, peer } = this
-    const outcome = this.#sim.sendMessage(lane, peer.lane, bytes, name, row, request, this.mode)
-    this.#transmit(outcome, { name, bytes, row, request, deliver })
+    sendWhenUnblocked(this.#sim, this.#instance, () => {
+      const outcome = this.#sim.sendMessage(lane, peer.lane, bytes, name, row, request, this.mode)
+      this.#transmit(outcome, { name, bytes, row, request, deliver })
+    })
   }
 
   signal(deliver: () => void): void {
     if (!this.isOpen) return
-    const { network, now, span } = this.#sim
-    const outcome = network.sendNotification(now, this.lane, this.peer.lane, this.mode)
-    this.#transmit(outcome, { name: null, bytes: 0, row: span, request: 0, deliver })
+    sendWhenUnblocked(this.#sim, this.#instance, () => {
+      const { network, now, span } = this.#sim
+      const outcome = network.sendNotification(now, this.lane, this.peer.lane, this.mode)
+      this.#transmit(outcome, { name: null, bytes: 0, row: span, request: 0, deliver })
+    })
   }
 
   close(): void {

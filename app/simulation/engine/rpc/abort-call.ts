@@ -14,7 +14,9 @@ import { discardUnwrittenRequests } from './unwritten-requests.ts'
  * timeout, a request that reaches the callee is still processed.
  */
 export function abortCall(sim: RpcContext, call: RpcCall, isTimeout: boolean): void {
-  const { to, method } = call
+  const { to, method, response } = call
+  // An RPC client closes the connection when it reads an error, but that status is the outcome.
+  if (response?.endsWithStatus && call.hasResponded && response.lastArrivalUs <= sim.now) return
   const message =
     to === null
       ? formatEngineMessage('unroutedCallAborted', { operation: method })

@@ -14,6 +14,7 @@ export class BodyBuffer implements BodySource {
   #receiver: BodyReceiver | null = null
   /** As on a socket, the end or the failure follows the bytes that have arrived. */
   #reportOutcome: ((receiver: BodyReceiver) => void) | null = null
+  #hasFailed = false
   #isOver = false
   /** The bytes that `Content-Length` still announces. */
   #missingBytes: number
@@ -44,6 +45,7 @@ export class BodyBuffer implements BodySource {
   }
 
   fail(reason: unknown): void {
+    this.#hasFailed ||= this.#reportOutcome === null
     this.#reportOutcome ??= (receiver) => receiver.onError(reason)
     this.#deliver()
   }
@@ -61,7 +63,8 @@ export class BodyBuffer implements BodySource {
   #deliver(): void {
     while (this.#receiver !== null && !this.#isOver) {
       const receiver = this.#receiver
-      if (this.#queue.bytes === 0) {
+      const discardedBytes = this.#hasFailed ? (receiver.readAheadBytes ?? 0) : 0
+      if (this.#queue.bytes <= discardedBytes) {
         this.#isOver = this.#reportOutcome !== null
         this.#reportOutcome?.(receiver)
         return

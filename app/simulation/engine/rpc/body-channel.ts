@@ -4,8 +4,10 @@
  *
  *   send ─ receive ─ chunk (headers) ─ read ─ chunk ─ read ─ … ─ reply ─ resume
  */
+
 import { EventKind } from '../../../model/trace/format.ts'
 import type { HttpChunk } from '../../../model/trace/http-message-payloads.ts'
+import { sendWhenUnblocked } from '../instances/blocked-instance.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -49,6 +51,7 @@ function describeChunk(bytes: Uint8Array): HttpChunk {
 export class BodyChannel implements BodySink {
   onFlushed: (() => void) | null = null
   lastArrivalUs = 0
+  endsWithStatus = false
   readonly #sim: SimulationContext
   readonly #sender: ServiceInstance
   readonly #queue = new ChunkQueue()
@@ -71,6 +74,10 @@ export class BodyChannel implements BodySink {
     return this.#queue.bytes
   }
 
+  get #canSend(): boolean {
+    return !this.#isStopped && this.#sender.alive
+  }
+
   open(route: BodyRoute): void {
     this.#route = route
     this.#scheduleFlush()
@@ -82,9 +89,19 @@ export class BodyChannel implements BodySink {
     this.#scheduleFlush()
   }
 
+  flush(): void {
+    const route = this.#route
+    if (route === null || this.#sender.blockingJobs > 0) return
+    while (this.#canSend && this.#queue.bytes > 0 && this.#unreadBytes < socketBufferBytes) {
+      const bytes = this.#queue.take(maxChunkBytes)
+      this.#unreadBytes += bytes.length
+      this.#send(describeChunk(bytes), () => route.onChunk(bytes))
+    }
+  }
+
   end(onSent: () => void): void {
     this.#onSent = onSent
-    this.#flush()
+    sendWhenUnblocked(this.#sim, this.#sender, () => this.#flushAndReport())
   }
 
   stopSending(): void {
@@ -93,6 +110,10 @@ export class BodyChannel implements BodySink {
 
   /** Sends a message that is not part of the body, such as the headers. */
   transmit(payload: HttpChunk, deliver: () => void): void {
+    sendWhenUnblocked(this.#sim, this.#sender, () => this.#send(payload, deliver))
+  }
+
+  #send(payload: HttpChunk, deliver: () => void): void {
     const sim = this.#sim
     const route = this.#route!
     const { callRow, name, request, receiverLane, receiver } = route
@@ -127,7 +148,7 @@ export class BodyChannel implements BodySink {
     const { arrival } = network.sendNotification(now, from, sender.lane, 'ordered')
     const makeRoom = (): void => {
       this.#unreadBytes -= reported
-      if (this.#queue.bytes > 0) this.#flush()
+      if (this.#queue.bytes > 0) this.#flushAndReport()
     }
     if (arrival >= 0) this.#schedule(arrival, sender, makeRoom, span)
   }
@@ -142,21 +163,14 @@ export class BodyChannel implements BodySink {
     this.#isFlushScheduled = true
     const flush = (): void => {
       this.#isFlushScheduled = false
-      this.#flush()
+      this.#flushAndReport()
     }
     this.#schedule(this.#sim.now, this.#sender, flush, this.#sim.span)
   }
 
-  #flush(): void {
-    const route = this.#route
-    if (route === null) return
-    const canSend = (): boolean => !this.#isStopped && this.#sender.alive
-    while (canSend() && this.#queue.bytes > 0 && this.#unreadBytes < socketBufferBytes) {
-      const bytes = this.#queue.take(maxChunkBytes)
-      this.#unreadBytes += bytes.length
-      this.transmit(describeChunk(bytes), () => route.onChunk(bytes))
-    }
-    if (!canSend() || this.#queue.bytes > 0) return
+  #flushAndReport(): void {
+    this.flush()
+    if (this.#route === null || !this.#canSend || this.#queue.bytes > 0) return
     const onSent = this.#onSent
     this.#onSent = null
     this.onFlushed?.()

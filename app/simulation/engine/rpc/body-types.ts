@@ -7,6 +7,8 @@ export const maxChunkBytes = 65_536
 export const bodySource = Symbol('bodySource')
 
 export interface BodyReceiver {
+  /** Node.js reads this far ahead of the receiver, and discards those bytes if the body fails. */
+  readonly readAheadBytes?: number
   /** Returns false to receive nothing more until {@link BodySource.resume}. */
   onChunk(bytes: Uint8Array): boolean
   onEnd(): void
@@ -27,6 +29,8 @@ export interface BodySink {
   /** Called whenever the connection has accepted all queued bytes. */
   onFlushed: (() => void) | null
   write(bytes: Uint8Array): void
+  /** Sends now what the connection can accept, instead of after this turn. */
+  flush(): void
   /** Calls `onSent` when the connection has accepted the whole body, which can be at once. */
   end(onSent: () => void): void
 }
@@ -38,6 +42,8 @@ export const findBodySource = (message: unknown): BodySource | undefined =>
 export interface StartedResponse {
   /** The outcome of the call must not overtake the chunks. */
   readonly lastArrivalUs: number
+  /** Whether the last part of the body is the status of an RPC. */
+  readonly endsWithStatus: boolean
   /** Sends no further chunk, because the connection has been closed. */
   stopSending(): void
 }

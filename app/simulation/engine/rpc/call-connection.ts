@@ -4,7 +4,11 @@ import type { ServiceInstance } from '../instances/instance.ts'
 import type { ConnectionCloseReason, ConnectionEnd } from '../network/connection-types.ts'
 import { openConnection } from '../network/ordered-connection.ts'
 import type { CallFailure } from './call-types.ts'
-import { type ConnectionRequest, callOverConnection } from './connection-calls.ts'
+import {
+  type ConnectionRequest,
+  callOverConnection,
+  receiveOverConnection,
+} from './connection-calls.ts'
 import type { RpcContext } from './send-request.ts'
 import { settleCall } from './send-response.ts'
 import { bufferRequest, discardUnwrittenRequests } from './unwritten-requests.ts'
@@ -54,7 +58,8 @@ export function openCallConnection(
     greet: () => end!.signal(() => end!.peer.signal(listener.onGreeted)),
     call(request) {
       const call = callOverConnection(sim, client, end!, request)
-      bufferRequest(sim, call)
+      const resend = (): void => end!.signal(() => receiveOverConnection(sim, call))
+      bufferRequest(sim, { call, resend })
       return (failure) => {
         discardUnwrittenRequests(sim, client, call)
         settleCall(sim, call, failure, null, call.sentRow)

@@ -41,6 +41,7 @@ export class RpcCallObjectPool {
     call.failure = null
     call.result = undefined
     call.attempt = null
+    call.staleArrivals = 0
     call.closesAt = -1
     call.httpCaller = null
     call.response = null

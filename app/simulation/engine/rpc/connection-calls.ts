@@ -1,10 +1,12 @@
 /** Sends requests and one-way messages over an ordered connection. Both are traced as calls. */
+
 import { EventKind } from '../../../model/trace/format.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { ConnectionEnd } from '../network/connection-types.ts'
 import type { CallFailure } from './call-types.ts'
 import { receiveRequest } from './handle-request.ts'
 import type { RpcContext } from './send-request.ts'
+import { skipStaleArrival } from './unwritten-requests.ts'
 
 export interface ConnectionRequest
   extends Pick<RpcCall, 'method' | 'payload' | 'line' | 'request'> {
@@ -42,12 +44,15 @@ export function callOverConnection(
   call.resolve = resolve
   call.reject = reject as (failure: unknown) => void
   call.createError = returnFailure
-  end.send(sim.payload(payload), name, row, request, () => {
-    if (call.attempt?.isFinished) return
-    const received = sim.record(EventKind.receive, peer.lane, lane, name, 0, row, request, 0)
-    receiveRequest(sim, call, sim.current!, received)
-  })
+  end.send(sim.payload(payload), name, row, request, () => receiveOverConnection(sim, call))
   return call
+}
+
+export function receiveOverConnection(sim: RpcContext, call: RpcCall): void {
+  if (skipStaleArrival(call) || call.attempt?.isFinished) return
+  const { to, fromLane, name, sentRow, request } = call
+  const row = sim.record(EventKind.receive, to!.lane, fromLane, name, 0, sentRow, request, 0)
+  receiveRequest(sim, call, sim.current!, row)
 }
 
 /** Sends a message to the peer's `onMessage`. The transport's acknowledgment is its reply. */

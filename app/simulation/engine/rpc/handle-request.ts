@@ -17,6 +17,7 @@ import { finishRetransmission, startRetransmission } from './request-retransmiss
 import { finishStartupWait, skipsStartupWait, watchStartupWait } from './requests-during-startup.ts'
 import { failCallAsLost, notifyCallFailure, type RpcContext } from './send-request.ts'
 import { failRpcCall, finishRpcCall, sendFailure } from './send-response.ts'
+import { skipStaleArrival } from './unwritten-requests.ts'
 
 /**
  * Handles a request's arrival at its replica. If a pause has deferred the request, the event's
@@ -24,6 +25,7 @@ import { failRpcCall, finishRpcCall, sendFailure } from './send-response.ts'
  */
 export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as RpcCall
+  if (skipStaleArrival(call)) return false
   if (call.attempt !== null && !finishRetransmission(call)) return false
   const instance = (event.value as ServiceInstance | null) ?? call.to!.instance
   if (instance.alive && instance.paused) {

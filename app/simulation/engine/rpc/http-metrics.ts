@@ -5,7 +5,8 @@ import type { SimulationContext } from '../simulation-context.ts'
 
 /**
  * Records the latency of a route, as in `stock.GET /items/:id`, and counts the service's responses
- * by status, as in `stock.HTTP.404`. A 5xx response also counts as `stock.HTTP.failed`.
+ * by status, as in `stock.HTTP.404`. A 5xx response also counts as `stock.HTTP.failed`. An RPC
+ * counts under the HTTP status that corresponds to its own.
  */
 export function recordHttpResponse(
   sim: SimulationContext,

@@ -3,6 +3,7 @@
 import { isHttpRequest } from '../../../model/trace/http-message-payloads.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
 import type { ResponseCrashTriggers } from '../faults/crash-after-response.ts'
+import { getRemainingBlockUs, sendWhenUnblocked } from '../instances/blocked-instance.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { UntracedRequestLog } from '../load/requests-after-trace-limit.ts'
 import { clonePayload } from '../network/clone-payload.ts'
@@ -38,39 +39,64 @@ export function sendRpcRequest(
   timeoutUs: number,
 ): void {
   if (timeoutUs >= 0) scheduleCallTimeout(sim, call, timeoutUs)
-  const { to, fromLane, name, sentRow, request } = call
-  if (to === null) {
+  const { from } = call
+  if (call.to === null) {
     const message = `no instance of ${target} is up: connection refused`
     notifyCallFailure(sim, call, { code: 'refused', message })
-    return
-  }
-  if (call.from !== null && isHttpRequest(call.payload)) bufferRequest(sim, call)
-  const outcome = sim.sendMessage(fromLane, to.lane, bytes, name, sentRow, request, 'own')
-  const { arrival, departureUs, duplicateArrival: second, brokenAt } = outcome
+  } else if (from === null || from.blockingJobs === 0) transmitRequest(sim, call, bytes)
+  else sendWhenUnblocked(sim, from, () => call.settled || transmitRequest(sim, call, bytes))
+}
+
+function transmitRequest(sim: RpcContext, call: RpcCall, bytes: number): void {
+  const { to, fromLane, name, sentRow, request } = call
+  const outcome = sim.sendMessage(fromLane, to!.lane, bytes, name, sentRow, request, 'own')
+  const { arrival, departureUs, duplicateArrival, brokenAt } = outcome
+  if (departureUs > sim.now) startRetransmission(call, departureUs)
+  let duplicate: RpcCall | undefined
+  if (arrival >= 0) {
+    scheduleArrival(sim, call, arrival)
+    if (duplicateArrival >= 0) {
+      duplicate = duplicateCall(sim, call)
+      scheduleArrival(sim, duplicate, duplicateArrival)
+    }
+  } else if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
+  if (call.from === null || !isHttpRequest(call.payload)) return
+  const transitUs = arrival - departureUs
+  const resend = arrival < 0 ? null : resendRequest.bind(null, sim, call, duplicate, transitUs)
+  bufferRequest(sim, { call, duplicate, resend })
+}
+
+function scheduleArrival(sim: RpcContext, call: RpcCall, timeUs: number): void {
+  const { sentRow, request } = call
+  sim.scheduler.add(timeUs, ScheduledActionCode.receive, null, call, null, sentRow, request)
+}
+
+/** The faults of the link have been applied to the request, but a partition can have begun. */
+function resendRequest(
+  sim: RpcContext,
+  call: RpcCall,
+  duplicate: RpcCall | undefined,
+  transitUs: number,
+): void {
+  const outcome = sim.network.sendNotification(sim.now, call.fromLane, call.to!.lane, 'own')
+  const { arrival, departureUs, brokenAt } = outcome
   if (departureUs > sim.now) startRetransmission(call, departureUs)
   if (arrival < 0) {
-    if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
+    failCallAsLost(sim, call, brokenAt)
     return
   }
-  sim.scheduler.add(arrival, ScheduledActionCode.receive, null, call, null, sentRow, request)
-  if (second >= 0) {
-    sim.scheduler.add(
-      second,
-      ScheduledActionCode.receive,
-      null,
-      duplicateCall(sim, call),
-      null,
-      sentRow,
-      request,
-    )
-  }
+  scheduleArrival(sim, call, departureUs + transitUs)
+  if (duplicate === undefined) return
+  duplicate.attempt = call.attempt
+  scheduleArrival(sim, duplicate, departureUs + transitUs)
 }
 
 /** Schedules the caller's timeout. */
 export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: number): void {
   call.pending++
   const { from, sentRow, request } = call
-  sim.scheduler.addDeadline(timeoutUs, ScheduledActionCode.timeout, from, call, sentRow, request)
+  const us = getRemainingBlockUs(sim, from) + timeoutUs
+  sim.scheduler.addDeadline(us, ScheduledActionCode.timeout, from, call, sentRow, request)
 }
 
 export function createTimeoutFailure(sim: RpcContext, call: RpcCall): CallFailure {

@@ -3,7 +3,6 @@
 import { EventKind } from '../../../model/trace/format.ts'
 import {
   findHttpResponse,
-  formatHttpStatus,
   type HttpResponseMessage,
   httpErrorName,
   httpHandlerMethod,
@@ -12,7 +11,9 @@ import {
   isHttpResponse,
   untracedHeaders,
 } from '../../../model/trace/http-message-payloads.ts'
+import { describeStatus, readRpcStatus } from '../../../model/trace/response-status.ts'
 import { formatEngineMessage } from '../../../model/trace/text/engine-messages.ts'
+import { sendWhenUnblocked } from '../instances/blocked-instance.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { stopReplicaIfDrained } from '../instances/shutdown.ts'
 import { clonePayload } from '../network/clone-payload.ts'
@@ -44,6 +45,10 @@ export const createHandlerCompletionCallbacks = (
 export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.hasResponded) return
+  if (instance.blockingJobs > 0) {
+    sendWhenUnblocked(sim, instance, () => finishRpcCall(sim, call, value))
+    return
+  }
   let result: unknown
   try {
     result = clonePayload(value)
@@ -59,12 +64,12 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
   if (call.handler!.method === httpHandlerMethod && isHttpResponse(result)) {
     const untraced = (value as HttpResponseMessage)[untracedHeaders]
     if (untraced !== undefined) result[untracedHeaders] = untraced
-    if (result.status >= 500) {
-      const error = { name: httpErrorName, message: formatHttpStatus(result.status) }
-      sendServerError(sim, call, instance, error, result)
+    const { code, text } = describeStatus(result.status, readRpcStatus(result))
+    recordHttpResponse(sim, call, instance, code)
+    if (code >= 500) {
+      sendServerError(sim, call, instance, { name: httpErrorName, message: text }, result)
       return
     }
-    recordHttpResponse(sim, call, instance, result.status)
   }
   const { fromLane, method, name, request, sentRow } = call
   const { lane } = instance
@@ -79,16 +84,24 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
 export function failRpcCall(sim: RpcContext, call: RpcCall, error: unknown): void {
   const instance = call.at
   if (instance === null || !instance.alive || call.hasResponded) return
+  if (instance.blockingJobs > 0) {
+    sendWhenUnblocked(sim, instance, () => failRpcCall(sim, call, error))
+    return
+  }
   const cause = sim.thrown(error, instance, call.method)
   if (call.handler?.method === httpHandlerMethod && isHttpRequest(call.payload)) {
     // As `@hono/node-server` does, the server reports a timeout as 504 Gateway Timeout.
     const names = [cause.name, (error as Error | null)?.constructor?.name]
     const status = names.includes('TimeoutError') ? 504 : 500
+    recordHttpResponse(sim, call, instance, status)
     sendServerError(sim, call, instance, cause, { protocol: httpProtocol, status, headers: {} })
   } else sendFailure(sim, call, instance, cause)
 }
 
-/** Sends a 5xx response as a failure, so that every view and check counts it as an error. */
+/**
+ * Sends a response with a 5xx status, or with an RPC status of that meaning, as a failure. Every
+ * view and check then counts it as an error.
+ */
 function sendServerError(
   sim: RpcContext,
   call: RpcCall,
@@ -96,7 +109,6 @@ function sendServerError(
   error: SerializedError,
   response: HttpResponseMessage,
 ): void {
-  recordHttpResponse(sim, call, instance, response.status)
   call.handler!.latency.record(sim.now - call.receivedAt, call.request, true)
   const cause = { ...error, response }
   sendFailure(sim, call, instance, cause)

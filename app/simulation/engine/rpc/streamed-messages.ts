@@ -1,4 +1,6 @@
 /** Attaches a body channel to the request or the response of an HTTP call. */
+import { hasEnvelopes } from '../../../model/protobuf/rpc-bodies.ts'
+import { readContentType } from '../../../model/trace/rpc-rows.ts'
 import {
   findHttpResponse,
   type HttpMessage,
@@ -57,6 +59,7 @@ export function startResponse(
   }
   call.isInline = false
   call.response = channel
+  channel.endsWithStatus = hasEnvelopes(readContentType(head))
   channel.open({ ...route, receiver: client, receiverLane: call.fromLane, onChunk })
   channel.transmit({ bytes: 0, status: head.status, headers: head.headers }, () => {
     if (buffer !== null) passHeadToCaller(sim, call, head, buffer)
@@ -110,12 +113,20 @@ export class StreamedRequestBody implements BodySink, BodySource {
   write(bytes: Uint8Array): void {
     this.#channel.write(bytes)
   }
+  flush(): void {
+    this.#channel.flush()
+  }
   end(onSent: () => void): void {
     this.#channel.end(() => {
       const buffer = this.#buffer!
       this.#channel.transmit({ bytes: 0 }, () => buffer.isShorterThanDeclared || buffer.end())
       onSent()
     })
+  }
+
+  /** Called by the client when it gives up, so that the body can no longer end normally. */
+  stopSending(): void {
+    this.#channel.stopSending()
   }
 
   /** Called by the server when the request's handler starts. */

@@ -1,4 +1,5 @@
 /** Exposes the HTTP messages or the WebSocket frame of a call to checks. */
+
 import { decodeMessage } from '../../../model/protobuf/decode-message.ts'
 import { toJsonName } from '../../../model/protobuf/proto-types.ts'
 import type {
@@ -14,6 +15,7 @@ import {
 } from '../../../model/trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../../../model/trace/http-rows.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
+import { readRpcStatus } from '../../../model/trace/response-status.ts'
 import { findLaneType, readBodyBytes, readContentType } from '../../../model/trace/rpc-rows.ts'
 import { readFrame } from '../../../model/trace/websocket-frames.ts'
 
@@ -69,11 +71,13 @@ export function createHttpCallView(
   const request = readHttpRequest(reader, row)
   if (request === null) return undefined
   const response = readHttpResponse(reader, endRow)
+  const rpcStatus = response && readRpcStatus(response)
   return {
     method: request.method,
     route: getRouteOfCall(reader.name(row)),
     path: request.path,
     status: response?.status,
+    ...(rpcStatus && { rpcStatus }),
     request: createHttpMessageView(request),
     response: response === null ? undefined : createHttpMessageView(response),
     ...(readContentType(request) === 'application/proto' && {

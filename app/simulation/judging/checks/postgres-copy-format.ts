@@ -14,6 +14,7 @@ import {
   hasMessageFault,
 } from '../../../model/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
+import { readRpcStatus } from '../../../model/trace/response-status.ts'
 import { buildAllRequestSpans } from '../../../model/trace/spans.ts'
 import { listCallViews } from './call-views.ts'
 
@@ -237,6 +238,7 @@ function* httpCalls(reader: TraceReader): Generator<readonly Cell[]> {
       response?.status,
       response && new Json(response.headers),
       response?.body,
+      response && readRpcStatus(response),
     ]
   }
 }

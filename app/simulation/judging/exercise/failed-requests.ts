@@ -1,5 +1,7 @@
 /** Counts the client requests that fail in a run, and compares an answer with the reference. */
+
 import type { CallView, Run } from '../../../model/sdk/orrery.d.ts'
+import { describeStatus } from '../../../model/trace/response-status.ts'
 import { formatCount } from '../../../model/trace/text/format-value.ts'
 import type { ExerciseFailure } from './find-grading-failure.ts'
 
@@ -27,8 +29,8 @@ export const failedRequestsCheck = {
  * 4xx status counts because an answer could otherwise refuse everything with 429. Legitimate
  * refusals do not matter, because the reference solution makes them too.
  */
-const isFailed = (request: CallView): boolean =>
-  request.outcome !== 'ok' || (request.http?.status ?? 0) >= 400
+const isFailed = ({ outcome, http }: CallView): boolean =>
+  outcome !== 'ok' || describeStatus(http?.status ?? 0, http?.rpcStatus).code >= 400
 
 export function tallyRequests(run: Run, hasFaults: boolean): RequestTally {
   const overdueMs = run.endMs - Math.min(1_000, run.endMs / 4)

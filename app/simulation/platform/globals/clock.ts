@@ -1,4 +1,5 @@
 /** Reads the virtual clock for lab code and detects busy-waiting on it. */
+import { getRemainingBlockUs } from '../../engine/instances/blocked-instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 
@@ -30,7 +31,7 @@ export function readVirtualClockUs(sim: Simulation): number {
     clockReads.count = 0
     throw reportBusyWait(sim)
   }
-  return now
+  return now + getRemainingBlockUs(sim, sim.current)
 }
 
 function reportBusyWait(sim: Simulation): RangeError {

@@ -1,3 +1,4 @@
+import { getRemainingBlockUs } from '../../engine/instances/blocked-instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
@@ -15,7 +16,7 @@ export function startClientTimer(
   // The scheduler cannot cancel an event that a pause has deferred.
   const fire = (): unknown => timer.hasRef && task()
   const timer = Object.assign(fire, { hasRef: true, deadline: null, deadlineOrder: 0 })
-  const us = msToUs(Math.max(1, Math.trunc(ms)))
+  const us = getRemainingBlockUs(sim, instance) + msToUs(Math.max(1, Math.trunc(ms)))
   sim.scheduler.addDeadline(us, ScheduledActionCode.callback, instance, timer, sim.span, 0)
   return () => {
     timer.hasRef = false

@@ -48,6 +48,7 @@ export function createBodyReadable(
     {
       start(controller) {
         receiver = {
+          readAheadBytes: maxChunkBytes,
           onChunk(bytes) {
             controller.enqueue(bytes)
             return false

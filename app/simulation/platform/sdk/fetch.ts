@@ -211,13 +211,19 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
     const failure = new AbortController()
     const either = AbortSignal.any([failure.signal, ...(signal ? [signal] : [])])
     const outcome = start({ ...message, isStreamed: true, [bodySource]: body }, either)
+    // A canceled reader reports the end of its stream, which the server must not see.
+    const stop = (reason: unknown): void => {
+      body.stopSending()
+      reader.cancel(reason).catch(ignore)
+    }
+    either.addEventListener('abort', () => stop(either.reason))
     sendReadable(reader, body).catch((cause) =>
       failure.abort(
         withSourceLocation(new TypeError('fetch failed', { cause }), instance.program, line),
       ),
     )
     return (outcome as Promise<unknown>).catch((error) => {
-      reader.cancel(error).catch(ignore)
+      stop(error)
       throw error
     })
   }

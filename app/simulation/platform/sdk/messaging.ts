@@ -11,6 +11,7 @@ import type {
   BrokerDeclaration,
   QueueSpec,
 } from '../../engine/broker/topology-declarations.ts'
+import { sendWhenUnblocked } from '../../engine/instances/blocked-instance.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
@@ -133,9 +134,15 @@ export function createMessagingBindings(
       const options = checkOptions(site, publishOptionRules, settings)
       const side = sim.crashPoints.countCall(instance, functionName, name, line)
       if (side === 1) return createNeverSettlingPromise()
+      const send = (message: unknown): Promise<unknown> =>
+        broker.send(createSendRequest(name, isQueue, message, line, options))
       let sent: Promise<unknown>
       try {
-        sent = broker.send(createSendRequest(name, isQueue, payload, line, options))
+        if (instance.blockingJobs === 0) sent = send(payload)
+        else {
+          const copy = clonePayload(payload)
+          sent = new Promise((resolve) => sendWhenUnblocked(sim, instance, () => resolve(send(copy))))
+        }
       } catch (error) {
         throw explainArgumentCopyError(site, 'payload', error)
       }

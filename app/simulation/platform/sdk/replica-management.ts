@@ -1,6 +1,7 @@
 /** Implements the SDK's `platform` object, whether the platform is local or on another thread. */
 
 import type { SdkGroupBindings } from '../../../model/sdk/manifest.ts'
+import { refuseWhileBlocked } from '../../engine/instances/blocked-instance.ts'
 import type { DeployedService, Replica, ServiceInstance } from '../../engine/instances/instance.ts'
 import {
   drainReplica,
@@ -49,6 +50,7 @@ export function createPlatformBindings(
     line: number,
     action: () => Promise<string>,
   ) => {
+    if (instance.blockingJobs > 0) refuseWhileBlocked(sim, instance, 'start or stop an instance')
     const side = sim.crashPoints.countCall(instance, operation, target, line)
     if (side === 1) return createNeverSettlingPromise()
     const done = action()

@@ -1,4 +1,5 @@
 /** Sends the body of a handler's response in chunks, on the hosts that can. */
+import { readEndStatus, StreamEndFinder } from '../../../model/protobuf/rpc-bodies.ts'
 import type { HttpResponseMessage } from '../../../model/trace/http-message-payloads.ts'
 import type { BodyChannel } from '../../engine/rpc/body-channel.ts'
 import type { BodySink } from '../../engine/rpc/body-types.ts'
@@ -18,23 +19,29 @@ export class ResponseStream implements BodySink {
   readonly isTooLate: boolean
   /** The handler must return this, which ends the call. */
   readonly reply: Promise<HttpResponseMessage>
+  /** Receives the reply at the end of the body, before the promise does. */
+  onEnded: ((reply: HttpResponseMessage) => void) | null = null
+  readonly #head: HttpResponseMessage
   readonly #channel: BodyChannel
   readonly #maxKeptBytes: number
   /** Null once the body has become too large to keep. */
   #kept: ChunkQueue | null = new ChunkQueue()
-  #sendReply!: () => void
+  /** Null unless the body is the stream of an RPC. */
+  readonly #rpcEnd: StreamEndFinder | null
+  #resolveReply!: (reply: HttpResponseMessage) => void
 
   private constructor(
     channel: BodyChannel,
     head: HttpResponseMessage,
     { maxKeptBytes, isTooLate }: { maxKeptBytes: number; isTooLate: boolean },
   ) {
+    this.#head = head
     this.#channel = channel
+    this.#rpcEnd = channel.endsWithStatus ? new StreamEndFinder() : null
     this.#maxKeptBytes = maxKeptBytes
     this.isTooLate = isTooLate
     this.reply = new Promise((resolve) => {
-      this.#sendReply = () =>
-        resolve({ ...head, isStreamed: true, ...encodeBody(this.#kept?.take(Infinity) ?? null) })
+      this.#resolveReply = resolve
     })
   }
 
@@ -66,13 +73,19 @@ export class ResponseStream implements BodySink {
 
   write(bytes: Uint8Array): void {
     this.#channel.write(bytes)
+    this.#rpcEnd?.add(bytes)
     this.#kept?.push(bytes)
     if (this.#kept !== null && this.#kept.bytes > this.#maxKeptBytes) this.#kept = null
   }
 
+  flush(): void {
+    this.#channel.flush()
+  }
+
   end(onSent: () => void): void {
     this.#channel.end(() => {
-      this.#sendReply()
+      const reply = this.#sendReply()
+      this.onEnded?.(reply)
       onSent()
     })
   }
@@ -81,5 +94,14 @@ export class ResponseStream implements BodySink {
   abandon(): void {
     this.#channel.stopSending()
     this.#sendReply()
+  }
+
+  #sendReply(): HttpResponseMessage {
+    const body = this.#kept?.take(Infinity) ?? null
+    const rpcStatus = body === null && readEndStatus(this.#rpcEnd?.tail ?? '', undefined)
+    const ending = { isStreamed: true as const, ...(rpcStatus && { rpcStatus }) }
+    const reply = { ...this.#head, ...ending, ...encodeBody(body) }
+    this.#resolveReply(reply)
+    return reply
   }
 }

@@ -28,6 +28,11 @@ export function sendWebResponse(
     warnAboutLimit(site, streamingWarning)
     return readWholeStream(body).then(encodeWhole)
   }
+  // The adapter cancels a stream when the connection closes, so it misses a client that has left.
+  if (stream.isTooLate) {
+    stream.abandon()
+    return stream.reply
+  }
   const reader = (isComplete ? ReadableStream.from([toBodyBytes(body)]) : body).getReader()
   let isAbandoned = false
   const abandon = (): void => {
@@ -43,8 +48,7 @@ export function sendWebResponse(
     stream.abandon()
   }
   disconnectListeners.set(caller, abandon)
-  if (stream.isTooLate) abandon()
-  else sendReadable(reader, stream).catch(closeConnection)
+  sendReadable(reader, stream).catch(closeConnection)
   return stream.reply
 }
 

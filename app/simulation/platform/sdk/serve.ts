@@ -12,6 +12,7 @@ import {
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { findBodySource } from '../../engine/rpc/body-types.ts'
 import { findHttpCall } from '../../engine/rpc/client-disconnect.ts'
+import { finishRpcCall } from '../../engine/rpc/send-response.ts'
 import { StreamedRequestBody } from '../../engine/rpc/streamed-messages.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { withSourceLocation } from '../../engine/source-locations.ts'
@@ -136,15 +137,36 @@ function runMessageHandler(
   request: HttpRequestMessage,
   caller: Caller,
 ): Promise<HttpResponseMessage> {
-  const outcome = new Promise<ResponseParts | HttpResponseMessage>((send) => {
+  const { sim, instance } = site
+  const encode = (response: ResponseParts | HttpResponseMessage): HttpResponseMessage =>
+    'protocol' in response ? response : encodeParts(site, request.method, response)
+  let written: ResponseParts | HttpResponseMessage
+  const finishAtOnce = (): void => {
+    const call = findHttpCall(instance, caller)
+    if (call !== null) finishRpcCall(sim, call, encode(written))
+  }
+  const accept = (response: typeof written): void => {
+    written = response
+    // A metered instance must first pay for the computation of its response.
+    if (instance.alive && instance.meter === null) instance.acceptedWrites.add(finishAtOnce)
+  }
+  const outcome = new Promise<typeof written>((resolve) => {
+    const send = (response: ResponseParts): void => {
+      accept(response)
+      resolve(response)
+    }
     const start = (head: ResponseParts, isComplete: boolean): ResponseStream | null => {
       const stream = ResponseStream.start(site, caller, encodeHead(head), isComplete)
-      stream?.reply.then(send)
+      if (stream !== null) stream.onEnded = accept
+      stream?.reply.then(resolve)
       return stream
     }
     handler.handle(request, caller, { send, start })
   })
-  return outcome.then((it) => ('protocol' in it ? it : encodeParts(site, request.method, it)))
+  const reply = outcome.then(encode)
+  const forget = (): boolean => instance.acceptedWrites.delete(finishAtOnce)
+  sim.nativeThen.call(reply, forget, forget)
+  return reply
 }
 
 function encodeParts(

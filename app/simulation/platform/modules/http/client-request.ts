@@ -17,7 +17,7 @@ import { createCodedError } from '../../globals/node-errors.ts'
 import { nullBodyStatuses } from '../../globals/response.ts'
 import { warnAboutMissingMembers } from '../../report-refusal.ts'
 import { addDefaultResponseHeaders } from '../../sdk/default-response-headers.ts'
-import { CallError } from '../../sdk/errors.ts'
+import { CallError, isClosedByCallee } from '../../sdk/errors.ts'
 import { resolveHost } from '../../sdk/fetch.ts'
 import { warnIfUnreachable } from '../../sdk/http-warnings.ts'
 import { bindContext } from '../bind-context.ts'
@@ -40,7 +40,7 @@ interface BaseClasses {
 
 const missingMembers =
   'insecureHTTPParser joinDuplicateHeaders maxHeaderSize maxHeadersCount onSocket parser ' +
-  'reusedSocket socketPath timeoutCb upgradeOrConnect'
+  'reusedSocket socketPath timeoutCb'
 
 /** axios has its own timer, and destroys the request with one of these codes. */
 const timeoutCodes: readonly unknown[] = ['ECONNABORTED', 'ETIMEDOUT']
@@ -59,6 +59,9 @@ export function defineClientRequest(
     readonly path: string
     readonly agent: HttpAgent
     timeout: number | undefined
+    readonly _isConnected = false
+    /** The package `stream` tells a client's response from a server's request by this field. */
+    readonly upgradeOrConnect = false
     aborted = false
     res: Readable | null = null
     readonly #options: RequestOptions
@@ -66,6 +69,7 @@ export function defineClientRequest(
     readonly #controller = new AbortController()
     /** The message, while it waits for a connection. */
     #unsent: (OutgoingContent & { readonly stream?: StreamedRequestBody }) | null = null
+    #upload: StreamedRequestBody | null = null
     #hasTimedOut = false
     readonly #freeConnection: () => void
 
@@ -112,7 +116,10 @@ export function defineClientRequest(
 
     destroy(error?: Error & { code?: unknown }): this {
       if (this.destroyed) return this
+      this._flush()
       this.destroyed = true
+      this._cancelWrites()
+      this.#upload?.stopSending()
       const isTimeout = this.#hasTimedOut || timeoutCodes.includes(error?.code)
       // The reason decides whether the trace shows the call as timed out or as aborted.
       this.#controller.abort(
@@ -138,6 +145,7 @@ export function defineClientRequest(
       if (isComplete || resolveHost(sim.deployment, this.host)?.service.takesWholeBodies)
         return null
       const stream = new StreamedRequestBody(sim, context.instance)
+      this.#upload = stream
       this.#unsent = { headers, body: new Uint8Array(), isChunked: true, stream }
       if (this.socket !== null) this.#send()
       return stream
@@ -173,8 +181,7 @@ export function defineClientRequest(
       if (this.destroyed) return
       const ends = { peer: this.host, remotePort: this.#options.port }
       this.socket = new Socket(ends, (error) => this.destroy(error))
-      // As in Node.js, this reference makes a request circular, so it cannot be sent as JSON.
-      Object.assign(this.socket, { _httpMessage: this })
+      this.socket._httpMessage = this
       this.socket.setTimeout(this.timeout ?? this.agent.options.timeout ?? 0)
       this.socket.on('timeout', () => {
         this.#hasTimedOut = true
@@ -212,7 +219,9 @@ export function defineClientRequest(
         return
       }
       const site = { sim, instance: context.instance, name: 'http.request', line: this.#line }
-      if (failure.reason instanceof CallError) warnIfUnreachable(site, failure.reason)
+      const { reason } = failure
+      if (reason instanceof CallError) warnIfUnreachable(site, reason)
+      if (!(reason instanceof CallError) || isClosedByCallee(reason)) this.socket?._receiveEnd()
       this.destroy()
     }
 

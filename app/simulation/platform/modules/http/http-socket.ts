@@ -1,5 +1,5 @@
 /** The socket of one HTTP request. It has a state and a timeout, but carries no bytes. */
-import { warnAboutMissingMembers } from '../../report-refusal.ts'
+import { reportRefusal, warnAboutMissingMembers } from '../../report-refusal.ts'
 import { getCallerAddress } from '../../sdk/incoming-request.ts'
 import { bindContext } from '../bind-context.ts'
 import { noTimer, startClientTimer } from '../client-timer.ts'
@@ -17,6 +17,16 @@ interface SocketEnds {
   readonly localPort?: number
   readonly remotePort?: number
 }
+
+/** The message that is written to a socket. */
+interface SocketWriter {
+  _flush(): void
+  _drain(onSent: () => void): void
+  _cancelWrites(): void
+}
+
+const rawWriteRefusal =
+  'In the simulation, the socket of a request cannot send raw bytes. Write them to the request or the response.'
 
 const firstEphemeralPort = 32_768
 const ephemeralPortCount = 28_232
@@ -45,12 +55,15 @@ export function defineSocket(context: BuiltinModuleContext) {
     readonly connecting = false
     readonly pending = false
     server: object | null = null
+    /** As in Node.js, this reference makes a message circular, so it cannot be sent as JSON. */
+    _httpMessage: SocketWriter | null = null
     destroyed = false
     errored: Error | null = null
     timeout: number | undefined = undefined
     readonly #onDestroy: (error?: Error) => void
     #cancelTimeout = noTimer
     #isReleased = false
+    #isClosedByPeer = false
 
     constructor({ peer, localPort, remotePort }: SocketEnds, onDestroy: (error?: Error) => void) {
       super()
@@ -97,22 +110,48 @@ export function defineSocket(context: BuiltinModuleContext) {
 
     destroy(error?: Error): this {
       if (this.destroyed) return this
+      if (!this.#isClosedByPeer) this._httpMessage?._flush()
       this.destroyed = true
       this.errored = error ?? null
       this._release()
+      this._httpMessage?._cancelWrites()
       this.#onDestroy(error)
-      const emitClose = bindContext(sim, () => this.emit('close', error !== undefined))
-      scheduleUntraced(context, 0, emitClose)
+      this.#emitLater('close', error !== undefined)
       return this
     }
-    end(): this {
-      return this.destroy()
+    /** The peer closes its side in response, so the socket does not stay half open. */
+    end(...args: unknown[]): this {
+      if (typeof args.at(-1) === 'function') this.once('finish', args.pop() as Listener)
+      if (args[0]) throw reportRefusal(new TypeError(rawWriteRefusal))
+      if (this.destroyed) return this
+      this._httpMessage!._drain(() => {
+        if (this.destroyed) return
+        this.#emitLater('finish')
+        this.#emitLater('end')
+        this.destroy()
+      })
+      return this
     }
     destroySoon(): void {
-      this.destroy()
+      this.end()
     }
     resetAndDestroy(): this {
       return this.destroy()
+    }
+
+    /** Reports that the peer has closed the connection. The caller then destroys the socket. */
+    _receiveEnd(): void {
+      if (this.destroyed) return
+      this.#isClosedByPeer = true
+      runListeners(context, () => this.emit('end'))
+    }
+
+    #emitLater(event: string, ...args: unknown[]): void {
+      scheduleUntraced(
+        context,
+        0,
+        bindContext(sim, () => this.emit(event, ...args)),
+      )
     }
 
     /** Cancels the timeout, because the exchange has ended. */

@@ -47,6 +47,10 @@ export function defineIncomingMessage(context: BuiltinModuleContext) {
     #receiver: BodyReceiver | undefined
     /** Set by axios if its caller does not see the chunks of the body. */
     _isReadWhole = false
+    // The package `stream` recognizes a server's request by these fields. It then detaches the
+    // socket before it destroys the request, so that the handler can still respond.
+    _consuming = false
+    _dumped = false
     aborted = false
     method: string | null = null
     url = ''
@@ -102,14 +106,22 @@ export function defineIncomingMessage(context: BuiltinModuleContext) {
 
     setTimeout(ms: number, listener?: Listener): this {
       if (listener !== undefined) this.on('timeout', listener)
-      this.socket.setTimeout(ms)
+      this.socket?.setTimeout(ms)
       return this
     }
 
     _read(): void {
       if (this._source === undefined) return
+      this._consuming = true
       this.#receiver ??= this.#createReceiver()
       this._source.resume(this.#receiver)
+    }
+
+    /** Discards a body that nothing reads. */
+    _dump(): void {
+      if (this.readableFlowing !== null) return
+      this._dumped = true
+      this.resume()
     }
 
     /** As in Node.js, the error is emitted only if it has a listener. */

@@ -77,8 +77,7 @@ export function createNodeServer(
       start: (head, isComplete) => (closedBy === null ? responder.start(head, isComplete) : null),
     })
     response._keepAliveTimeout = server.keepAliveTimeout
-    // As in Node.js, a body that the handler has not read is discarded after the response.
-    response.once('finish', () => request.readableFlowing ?? request.resume())
+    response.once('finish', () => request._dump())
     Object.assign(socket, { server, _httpMessage: response }).setTimeout(server.timeout)
     socket.on('timeout', () => {
       const emitters = [...(request.complete ? [] : [request]), response, listeners]
@@ -92,6 +91,7 @@ export function createNodeServer(
     disconnectListeners.set(caller, () => {
       closedBy ??= 'client'
       response._stream?.abandon()
+      socket._receiveEnd()
       socket.destroy()
     })
     runListeners(context, () => listeners.emit('request', request, response))

@@ -39,6 +39,9 @@ export function defineServerResponse(
     statusCode = 200
     statusMessage: string | undefined = undefined
     override sendDate = true
+    readonly _isConnected = true
+    /** The package `stream` recognizes a response by this field. */
+    readonly _sent100 = false
     _keepAliveTimeout = defaultKeepAliveMs
     readonly req: ServerRequest
     shouldKeepAlive: boolean
@@ -81,6 +84,7 @@ export function defineServerResponse(
     }
 
     destroy(error?: Error): this {
+      if (this.destroyed) return this
       this.destroyed = true
       this.errored = error ?? null
       this.socket?.destroy(error)

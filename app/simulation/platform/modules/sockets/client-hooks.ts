@@ -1,4 +1,5 @@
 /** Implements `orrery:client-hooks`, which the build inserts into the broker's client libraries. */
+import { getRemainingBlockUs } from '../../../engine/instances/blocked-instance.ts'
 import { msToUs } from '../../../engine/instances/timers.ts'
 import { ScheduledActionCode } from '../../../engine/scheduler/event-action-codes.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
@@ -46,7 +47,7 @@ export function scheduleUntraced(
 ): UntracedTimer {
   const start = (span: number): void =>
     sim.scheduler.add(
-      sim.now + msToUs(ms),
+      sim.now + getRemainingBlockUs(sim, instance) + msToUs(ms),
       ScheduledActionCode.callback,
       instance,
       timer,
