@@ -69,6 +69,13 @@ test('the work of generating a module grows linearly with the number of messages
   expect(countVisits(400)).toBeLessThanOrEqual(4 * countVisits(100))
 })
 
+test('limits the number of reservations', () => {
+  const reserve = (length: number) =>
+    parseProto(toSource(`message A { reserved ${Array.from({ length }, (_, at) => at + 1)}; }`))
+  expect(reserve(1_000)).not.toBeInstanceOf(ProtoError)
+  expect(reserve(1_001)).toMatchObject({ message: expect.stringContaining('at most 1000') })
+})
+
 test('reports every truncated file as a mistake or accepts it', () => {
   for (let length = 0; length < sample.length; length++) {
     const result = parseProto(sample.slice(0, length))

@@ -21,6 +21,8 @@ import {
 import { maxEnumNumber, maxFieldNumber, resolveAndValidate } from './validate-proto.ts'
 
 const maxNestingDepth = 30
+/** Each reservation is compared with all others of its type, and with each of its members. */
+const maxReservations = 1_000
 
 const unsupportedKeywords: ReadonlyMap<string | undefined, string> = new Map([
   ['import', 'Orrery does not support `import`. Declare every message in this file'],
@@ -180,6 +182,10 @@ function parseNumber(tokens: ProtoTokens, name: string): number {
 function parseReserved(tokens: ProtoTokens, reserved: Reservations, maxNumber: number): void {
   const hasNames = tokens.isAtString
   do {
+    if (reserved.names.length + reserved.ranges.length === maxReservations) {
+      const reason = `a message or an enum can have at most ${maxReservations} reservations. Combine the numbers into ranges`
+      throw new ProtoError(tokens.line, reason)
+    }
     if (hasNames) reserved.names.push(parseReservedName(tokens, reserved))
     else reserved.ranges.push(parseRange(tokens, reserved, maxNumber))
   } while (tokens.accept(','))
