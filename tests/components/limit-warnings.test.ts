@@ -33,7 +33,7 @@ test.each([
   [`cache.eval("local s = 'x' while true do s = s .. s end")`, /out of memory/],
   ["cache.eval('local t = {} t[1] = t return t')", /levels of tables/],
   ["objects.copy('a', 'b')", /copy\(\) is not available/],
-  ["objects.get('a', { range: '0-1' })", /argument 2 is ignored/],
+  ["objects.get('a', { range: '0-1' })", /there is no argument 2/],
   ["fetch(objects.getSignedUrl('GET', 'a'), { headers: { range: 'bytes=0-1' } })", /header range/],
   ["fetch(objects.getSignedUrl('PUT', 'a') + '&uploads', { method: 'POST' })", /multipart/],
   ["fetch(cdn.getUrl('a'), { method: 'PURGE' })", /refuses PURGE/],

@@ -178,38 +178,29 @@ handle('go', () => Promise.all([...[1, 2].map(sleep), ...[1, 2].map(work)]))`)
   expect([result.error, result.remarks]).toEqual([null, []])
 })
 
-test('reports an unknown option once per line without changing the run', async () => {
-  const program = (...options: string[]) => `${imports}
-subscribe('records', { ${options[0]} }, () => {})
-handle('go', async () => {
-  for (let i = 0; i < 3; i++) await call('other', 'echo', i, { ${options[1]} })
-  await call('other', 'echo', 3, { ${options[2]} })
-  await publish('records', 1, { ${options[3]} })
-})`
-  const plain = await runService(program('', '', '', ''))
-  const { result } = await runService(
-    program("from: 'earliest'", 'timeout: 5', 'signal: new AbortController()', 'ttl: 5'),
-  )
-  expect(plain.result.remarks).toEqual([])
+test('reports a usable value once per line without changing the run', async () => {
+  const program = (from: string) => `${imports}
+for (const group of 'ab') subscribe('records', { group, from: '${from}' }, () => {})
+handle('go', () => publish('records', 1))`
+  const plain = await runService(program('end'))
+  const { result } = await runService(program('earliest'))
   expect(result.error).toBeNull()
   expect(result.fingerprint).toBe(plain.result.fingerprint)
   expect(result.remarks.map(({ file, line, message }) => `${file}:${line} ${message}`)).toEqual([
     "subject.ts:2 subscribe(): options.from must be 'start' or 'end', but received 'earliest'. It is treated as 'end'. Did you mean 'start'?",
-    "subject.ts:4 call(): the option 'timeout' is unknown and has no effect. Did you mean 'timeoutMs'?",
-    'subject.ts:5 call(): options.signal must be an AbortSignal, but received an object. It is ignored.',
-    "subject.ts:6 publish(): the option 'ttl' is unknown and has no effect. The options are 'key', 'headers', 'mandatory', 'persistent', 'id' and 'timeoutMs'.",
   ])
 })
 
-test('reports options that are passed in the wrong position', async () => {
-  const { result } = await runService(`${imports}
-consume('jobs', () => {}, { concurrency: 5 })
-handle('go', () => db.transaction(async () => {}, { isolation: 'serializable' }))`)
-  expect(result.error).toBeNull()
-  expect(result.remarks).toMatchObject([
-    { line: 2, message: expect.stringContaining('Pass the options before the handler') },
-    { line: 3, message: expect.stringContaining('db.transaction(): there are no options') },
-  ])
+test.each([
+  ["call('other', 'echo', 1, { timeout: 5 })", "'timeout' is unknown. Did you mean 'timeoutMs'?"],
+  ["call('other', 'echo', 1, { signal: new AbortController() })", 'must be an AbortSignal'],
+  ["publish('records', 1, { ttl: 5 })", "'ttl' is unknown. The options are 'key', 'headers'"],
+  ["consume('jobs', () => {}, { concurrency: 5 })", 'Pass the options before the handler'],
+  ["db.transaction(async () => {}, { isolation: 'serializable' })", 'there are no options'],
+  ['sleep(5, { signal: null })', 'there is no second argument'],
+])('%s is an error', async (code, message) => {
+  const { result } = await runService(`${imports}\nhandle('go', () => ${code})`)
+  expect(result.uncaught).toMatchObject([{ line: 2, message: expect.stringContaining(message) }])
 })
 
 test('assigns a numeric key to the same partition as its string form', async () => {

@@ -212,8 +212,11 @@ test('a canceled stream runs the finally block of its handler', async () => {
 })
 
 test('a generated enum has the members of a TypeScript enum', async () => {
-  const { texts } = await runFeed('createConnectTransport', `enum Declared { UNSPECIFIED = 0, FREE = 4, CLOSED = -1 }
-    for (const text of [JSON.stringify(Plan), JSON.stringify(Declared), Plan[Plan.CLOSED]]) log(text)`)
+  const { texts } = await runFeed(
+    'createConnectTransport',
+    `enum Declared { UNSPECIFIED = 0, FREE = 4, CLOSED = -1 }
+    for (const text of [JSON.stringify(Plan), JSON.stringify(Declared), Plan[Plan.CLOSED]]) log(text)`,
+  )
   expect(texts).toEqual([texts[1], expect.stringContaining('"4":"FREE"'), 'CLOSED'])
 })
 

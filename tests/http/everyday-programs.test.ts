@@ -50,13 +50,10 @@ test('each port has its own server, which closes independently', async () => {
   })
 })
 
-test('warns at the request that uses a wrong port', async () => {
-  const message = expect.stringMatching(
-    /port 80, but web listens on port 3000 and 9100.*http:\/\/web:3000/,
-  )
-  expect(await run({ api: createClient("get('http://web')"), web: twoServers })).toMatchObject({
-    value: 'true',
-    warnings: [{ file: 'api.ts', line: 2, message }],
+test('a request to a wrong port is refused', async () => {
+  expect(await run({ api: createClient("get('http://web')"), web: twoServers })).toEqual({
+    value: 'ECONNREFUSED',
+    warnings: [],
   })
 })
 

@@ -132,7 +132,7 @@ test.each([
   ["app.get('/', (req, res) => res.sendFile('/a.txt'))", 'res.sendFile() is not available'],
   ["app.get('/', (req, res) => res.render('home'))", 'res.render() is not available'],
   ["app.get('/', (req, res) => res.json(req.socket.bytesRead))", "has no 'bytesRead'"],
-  ['server.maxConnections = 100', 'ignores its maxConnections'],
+  ['try { server.maxConnections = 100 } catch {}', 'maxConnections of a server is not'],
 ])('warns about %s', async (code, warning) => {
   const server = withExpress(`const server = app.listen(3000)\n${code}`)
   const { result } = await run(server, '', "await (await fetch('http://shop:3000')).text()")

@@ -188,7 +188,8 @@ test('gives the same results in a sweep as in single runs', async () => {
     server: `import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
 let count = 0
-serve(new Hono().get('/orders/:id', (c) => c.json(++count, Math.random() < 0.3 ? 503 : 200)))`,
+const app = new Hono().get('/orders/:id', (c) => c.json(++count, Math.random() < 0.3 ? 503 : 200))
+serve({ fetch: app.fetch, port: 80 })`,
     client: tell + twice,
     checks:
       "always('no 5xx', (run) => run.calls('server').filter((it) => it.http.status >= 500).map(({ event }) => ({ event, because: '5xx' })))",

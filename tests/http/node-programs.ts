@@ -25,6 +25,18 @@ export const nodePrograms: readonly NodeProgram[] = [
       for (const text of ['{bad', '{\n "a": 1\n "b"}', '', '[1]x']) await attempt(() => JSON.parse(text))`,
   },
   {
+    title: 'the port of a server',
+    client: `
+      import { once } from 'node:events'
+      import { createServer } from 'node:http'
+      for (const port of [NaN, 70_000, 1.5]) await attempt(() => createServer().listen(port, '127.0.0.1'))
+      const servers = [0, undefined].map((port) => createServer().listen(port, '127.0.0.1'))
+      await Promise.all(servers.map((server) => once(server, 'listening')))
+      const ports = servers.map((server) => server.address().port)
+      console.log(new Set(ports).size, ports.every((port) => port > 3000))
+      for (const server of servers) server.close()`,
+  },
+  {
     title: 'Intl and the modules of Node.js',
     client: `
       import crypto from 'node:crypto'

@@ -131,9 +131,10 @@ test.each([
   ),
 )
 
-test('the timeout of a server is reported as ignored', async () => {
-  const { warnings } = await simulate({ app: createApp('', 'serve(() => {}).timeout = 1000') })
-  expect(warnings).toEqual([expect.stringContaining('ignores its timeout')])
+test('the timeout of a server is refused', async () => {
+  const setup = 'try { serve(() => {}).timeout = 1000 } catch {}'
+  const { warnings } = await simulate({ app: createApp('', setup) })
+  expect(warnings).toEqual([expect.stringContaining('The setting timeout of a server is not')])
 })
 
 test('every process has its own ID', async () => {

@@ -26,7 +26,7 @@ async function run(worker: string, { driver = stopWorker, options = '', ...rest 
   const files = {
     'worker.ts': `${imports}handle('ping', () => {})\n${worker}`,
     'app.ts': `${imports}handle('slow', () => sleep(50))
-      const get = () => fetch('http://worker-1/').then((it) => it.text(), (it) => it.cause.code).then(log)
+      const get = () => fetch('http://worker-1:3000/').then((it) => it.text(), (it) => it.cause.code).then(log)
       handle('go', async (n) => { if (n === 1) { await call('worker', 'ping').catch(() => {}); ${driver} } })`,
   }
   const spec = createProgramSpec(files, `{ app: {}, worker: { ${options} } }`)

@@ -100,16 +100,17 @@ test('an exit during blocking work is refused at the line of the work', async ()
 })
 
 test.each([
-  ["stop('api').at(900, { drainMs: 5000 })", /^stop\(\)\.at\(\) takes 1 .*stop\('web', \{ drainMs/],
-  ["crash('api', { restartAfterMs: 5 }).at(900)", /^crash\(\) takes 1 .*options last/],
-  ["partition('api', 'api').from(900, 950).until(990)", /^partition\(\)\.from\(\) .* 950/],
-])('warns about the ignored argument in %s', async (fault, message) => {
+  ["stop('api').at(900, { drainMs: 5000 })", /stop\(\)\.at\(\) takes 1 .*stop\('web', \{ drainMs/],
+  ["crash('api', { restartAfterMs: 5 }).at(900)", /crash\(\) takes 1 .*options last/],
+  ["partition('api', 'api').from(900, 950).until(990)", /partition\(\)\.from\(\) .* 950/],
+])('rejects the extra argument in %s', async (fault, message) => {
   const spec = createSpec(idle)
   const definition = spec.lab.files['lab.ts']!.replace('scenario }', 'scenario, stop }')
   const files = { ...spec.lab.files, 'lab.ts': definition.replace('[] }', `[${fault}] }`) }
   const { run } = await simulate({ ...spec, lab: { ...spec.lab, files } })
-  expect(run.error).toBeNull()
-  expect(run.remarks).toMatchObject([
-    { file: expect.stringMatching(/lab\.ts$/), line: 3, message: expect.stringMatching(message) },
-  ])
+  expect(run.error).toMatchObject({
+    file: expect.stringMatching(/lab\.ts$/),
+    line: 3,
+    message: expect.stringMatching(message),
+  })
 })

@@ -68,6 +68,14 @@ export interface HttpResponseMessage extends HttpMessage {
   readonly rpcStatus?: string
 }
 
+/** What an HTTP handler returns if none of its servers listens on the port of the request. */
+export interface PortRefusal {
+  readonly portRefusal: string
+}
+
+export const isPortRefusal = (value: unknown): value is PortRefusal =>
+  typeof (value as Partial<PortRefusal> | null | undefined)?.portRefusal === 'string'
+
 function isHttpMessage(value: unknown): value is HttpMessage {
   const { protocol, headers } = (value ?? {}) as Partial<HttpMessage>
   return protocol === httpProtocol && typeof headers === 'object' && headers !== null

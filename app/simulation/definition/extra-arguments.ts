@@ -1,7 +1,5 @@
-/** Notices the unused arguments of a fault, as in `stop('web').at(500, options)`. */
-import type { RunWarning } from '../../../model/protocol/run-types.ts'
-import { findErrorSourceLocation } from '../locate-error.ts'
-import { describeValue } from './call-site.ts'
+/** Rejects the unused arguments of a fault, as in `stop('web').at(500, options)`. */
+import { describeValue } from '../platform/sdk/call-site.ts'
 
 type Builder = (...args: unknown[]) => unknown
 
@@ -23,39 +21,24 @@ const adviceByKind: Readonly<Record<string, string>> = {
   stop: "Pass the options to stop, as in stop('web', { drainMs: 5000 }).at(500).",
 }
 
-const warningsByFault = new WeakMap<object, readonly RunWarning[]>()
-
-/** Returns the warnings about the calls that built a fault. */
-export const listIgnoredArguments = (fault: object): readonly RunWarning[] =>
-  warningsByFault.get(fault) ?? []
-
 /** Wraps a builder and the methods of its results. `chain` is a name like `stop().at()`. */
-export function watchArguments(
-  chain: string,
-  build: Builder,
-  earlier: readonly RunWarning[] = [],
-): Builder {
+export function rejectExtraArguments(chain: string, build: Builder): Builder {
   const count = parameterCounts[chain] ?? build.length
   return (...args) => {
     // As the callback of `map`, a builder also receives an index and the array.
     const isCallback = typeof args[1] === 'number' && Array.isArray(args[2])
-    const ignored = isCallback ? undefined : args.slice(count).find((it) => it !== undefined)
-    const warnings = ignored === undefined ? earlier : [...earlier, describe(chain, count, ignored)]
+    const extra = isCallback ? undefined : args.slice(count).find((it) => it !== undefined)
+    if (extra !== undefined) throw new TypeError(explainExtraArgument(chain, count, extra))
     const result = build(...args) as Record<string, unknown>
-    if ('kind' in result) {
-      if (warnings.length > 0) warningsByFault.set(result, warnings)
-      return result
-    }
+    if ('kind' in result) return result
     for (const [name, method] of Object.entries(result))
-      result[name] = watchArguments(`${chain}.${name}()`, method as Builder, warnings)
+      result[name] = rejectExtraArguments(`${chain}.${name}()`, method as Builder)
     return result
   }
 }
 
-function describe(chain: string, count: number, ignored: unknown): RunWarning {
-  const { file = 'lab.ts', line = 1 } = findErrorSourceLocation(new Error())
+function explainExtraArgument(chain: string, count: number, extra: unknown): string {
   const expected = count === 1 ? '1 argument' : `${count} arguments`
   const advice = adviceByKind[chain.split('(')[0]!] ?? 'Remove it.'
-  const message = `${chain} takes ${expected}, so it ignores the next one, which is ${describeValue(ignored)}. ${advice}`
-  return { message, file, line, service: '' }
+  return `${chain} takes ${expected}, but also received ${describeValue(extra)}. ${advice}`
 }

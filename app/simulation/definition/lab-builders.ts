@@ -16,7 +16,7 @@ import type {
 import { evidence } from '../judging/checks/check-evidence.ts'
 import { atMost, formatMs, forRequirement } from '../judging/checks/check-messages.ts'
 import { checkLinearizability } from '../judging/linearizability/check-linearizability.ts'
-import { watchArguments } from '../platform/sdk/ignored-arguments.ts'
+import { rejectExtraArguments } from './extra-arguments.ts'
 import { faultBuilders } from './fault-builders.ts'
 import { createHttpLoadPayload } from './http-load.ts'
 
@@ -99,7 +99,7 @@ export const labDefinitionBuilders: Readonly<Record<string, unknown>> = Object.f
   ...(Object.fromEntries(
     Object.entries(faultBuilders).map(([kind, build]) => [
       kind,
-      watchArguments(`${kind}()`, build as (...args: unknown[]) => unknown),
+      rejectExtraArguments(`${kind}()`, build as (...args: unknown[]) => unknown),
     ]),
   ) as Record<keyof typeof faultBuilders, unknown>),
   always: createCheckBuilder('always'),

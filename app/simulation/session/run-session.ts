@@ -12,7 +12,7 @@ import {
 } from '../../model/protocol/input-settings.ts'
 import type { LabView } from '../../model/protocol/lab-views.ts'
 import { setRunEpoch } from '../../model/protocol/run-epoch.ts'
-import type { CheckResult, RunProblem, RunWarning } from '../../model/protocol/run-types.ts'
+import type { CheckResult, RunProblem } from '../../model/protocol/run-types.ts'
 import type { Check, Fault, LiveRecording, Load } from '../../model/sdk/orrery.d.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
 import { resolveModuleLocation } from '../../model/trace/source-lines.ts'
@@ -87,7 +87,6 @@ import { loadServiceModule } from '../platform/load-module.ts'
 import { findErrorSourceLocation } from '../platform/locate-error.ts'
 import { createSdkBindingLookup } from '../platform/sdk/create-sdk.ts'
 import { importsHonoServer, importsNodeServer } from '../platform/sdk/default-response-headers.ts'
-import { listIgnoredArguments } from '../platform/sdk/ignored-arguments.ts'
 import { ChangedRun } from './changed-run.ts'
 import { computeExtendedEndMs, InputSender } from './inputs/input-sender.ts'
 import { LiveInputs } from './live/live-inputs.ts'
@@ -140,7 +139,6 @@ export class RunSession {
   /** Present in a live run and in its repetitions. */
   readonly live: LiveInputs | undefined
   readonly #endMs: number
-  readonly #ignoredArguments: readonly RunWarning[]
   readonly #loads: readonly Load[]
   readonly #sender: InputSender | null = null
 
@@ -157,7 +155,6 @@ export class RunSession {
     const scenarioFaults = input.withoutScenarioFaults
       ? []
       : resolveScenarioFaults(scenario, this.knobs, seed)
-    this.#ignoredArguments = [...new Set(scenarioFaults.flatMap(listIgnoredArguments))]
     this.changes = input.changes === undefined ? undefined : JSON.parse(input.changes)
     // The lists that a lab declares for its scenarios and trials can also contain inputs.
     const listed = input.bootOnly ? [] : [...scenarioFaults, ...joinFaultList(input)]
@@ -548,7 +545,6 @@ export class RunSession {
     const { sim } = this
     const endUs = sim.problem === null ? sim.endUs : sim.now
     return [
-      ...this.#ignoredArguments,
       ...sim.warnings.list(),
       ...sim.messaging.connections.groupWarnings.list(),
       ...(sim.databases?.listWarnings(endUs) ?? []),

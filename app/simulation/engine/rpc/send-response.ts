@@ -9,6 +9,7 @@ import {
   httpProtocol,
   isHttpRequest,
   isHttpResponse,
+  isPortRefusal,
   untracedHeaders,
 } from '../../../model/trace/http-message-payloads.ts'
 import { describeStatus, readRpcStatus } from '../../../model/trace/response-status.ts'
@@ -59,6 +60,10 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
       call,
       withSourceLocation(error as TypeError, instance.program, call.handler!.line),
     )
+    return
+  }
+  if (call.handler!.method === httpHandlerMethod && isPortRefusal(result)) {
+    sendFailure(sim, call, instance, { name: 'Error', message: result.portRefusal }, 'refused')
     return
   }
   if (call.handler!.method === httpHandlerMethod && isHttpResponse(result)) {
@@ -119,13 +124,14 @@ export function sendFailure(
   call: RpcCall,
   instance: ServiceInstance,
   cause: SerializedError,
+  code: 'failed' | 'refused' = 'failed',
 ): void {
   const { fromLane, name, request, sentRow } = call
   const { lane } = instance
   const row = sim.record(EventKind.fail, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(cause)
   const message = `${instance.service.name}.${call.method} failed: ${cause.message}`
-  respond(sim, call, instance, row, bytes, undefined, { code: 'failed', message, cause })
+  respond(sim, call, instance, row, bytes, undefined, { code, message, cause })
 }
 
 /** Sends the response and starts the handler's next queued call. */
@@ -140,7 +146,7 @@ function respond(
 ): void {
   const { handler } = call
   call.hasResponded = true
-  if (handler?.method === httpHandlerMethod)
+  if (handler?.method === httpHandlerMethod && failure?.code !== 'refused')
     keepConnectionAlive(sim, call, result ?? findHttpResponse(failure?.cause))
   detachCallFromInstance(instance, call)
   if (!call.settled || call.connection !== null) {

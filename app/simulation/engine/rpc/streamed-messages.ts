@@ -1,11 +1,11 @@
 /** Attaches a body channel to the request or the response of an HTTP call. */
 import { hasEnvelopes } from '../../../model/protobuf/rpc-bodies.ts'
-import { readContentType } from '../../../model/trace/rpc-rows.ts'
 import {
   findHttpResponse,
   type HttpMessage,
   type HttpResponseMessage,
 } from '../../../model/trace/http-message-payloads.ts'
+import { readContentType } from '../../../model/trace/rpc-rows.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import { abortCall } from './abort-call.ts'

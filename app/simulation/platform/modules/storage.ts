@@ -11,7 +11,7 @@ import {
   signRequest,
 } from '../components/objects.ts'
 import { decodeBase64, installedGlobals } from '../globals/installed-globals.ts'
-import { reportRefusal, warnAtRunningCode } from '../report-refusal.ts'
+import { reportRefusal } from '../report-refusal.ts'
 import { describeValue } from '../sdk/call-site.ts'
 import type { CallError } from '../sdk/errors.ts'
 import { countBytes } from '../sdk/http-messages.ts'
@@ -139,7 +139,9 @@ function guardClient(methods: Record<string, (...args: unknown[]) => unknown>): 
     (...args: unknown[]) => {
       // As the callback of `map`, a method receives an index, which is not an option.
       if (typeof args[method.length] === 'object') {
-        warnAtRunningCode(`${name}(): argument ${method.length + 1} is ignored. Remove it.`)
+        throw reportRefusal(
+          new TypeError(`${name}(): there is no argument ${method.length + 1}. Remove it.`),
+        )
       }
       return method(...args)
     },

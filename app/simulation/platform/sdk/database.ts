@@ -12,7 +12,7 @@ import { findNonDurableSqlProblem } from '../../postgres/sql/non-durable-sql.ts'
 import { encodeSqlParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
 import { reportRefusal } from '../report-refusal.ts'
-import { describeValue, warnAtCallSite } from './call-site.ts'
+import { createArgumentError, describeValue } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
 import { checkArgument, commonArgumentRules } from './validate-arguments.ts'
@@ -99,11 +99,8 @@ export function createDatabaseBindings(
     checkArgument(site, 'body', commonArgumentRules.function, body)
     if (extra !== undefined) {
       const advice = 'To choose an isolation level, run `set transaction` in the body.'
-      warnAtCallSite(
-        site,
-        'options',
-        () => `there are no options, so ${describeValue(extra)} is ignored. ${advice}`,
-      )
+      const problem = `there are no options, but received ${describeValue(extra)}.`
+      throw createArgumentError(site, `${problem} ${advice}`)
     }
     if (databases === null || instance.service.database === null) {
       throw new TypeError(describeMissingDatabase(service))

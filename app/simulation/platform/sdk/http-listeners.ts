@@ -1,8 +1,6 @@
 /** Selects which of an instance's HTTP servers receives a request. */
-import type { HttpRequestMessage } from '../../../model/trace/http-message-payloads.ts'
+import type { HttpRequestMessage, PortRefusal } from '../../../model/trace/http-message-payloads.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
-import { warnAboutLimit } from '../../engine/limit-warnings.ts'
-import { findHttpCall } from '../../engine/rpc/client-disconnect.ts'
 import type { Headers } from '../globals/headers.ts'
 import type { BodyContent } from '../globals/http-body.ts'
 import type { SdkCallSite } from './call-site.ts'
@@ -61,13 +59,13 @@ function listRequestedPorts({ port, headers }: HttpRequestMessage): number[] {
 
 /**
  * A load has no port, so it reaches the main server, which is the one on `PORT` or else the first.
- * A request for a wrong port reaches it too, because programs of earlier releases depend on that.
+ * So do a component and an outside program, which know a service only by its name.
  */
 export function selectListener(
   site: SdkCallSite,
   message: HttpRequestMessage,
   caller: Caller,
-): PortListener | undefined {
+): PortListener | PortRefusal | undefined {
   const { sim, instance } = site
   const listeners = portListeners.get(instance)
   if (listeners === undefined) return undefined
@@ -77,12 +75,9 @@ export function selectListener(
   const { name, env } = instance.service
   const main = listeners.find(({ port }) => port === Number(env?.PORT)) ?? listeners[0]!
   const client = sim.deployment.services.get(caller.from.split('#')[0]!)
-  if (client !== undefined && client.component === undefined) {
-    const call = findHttpCall(instance, caller)
-    warnAboutLimit(
-      call?.from ? { sim, instance: call.from, line: call.line } : site,
-      `${client.name} sent a request to port ${requested[0]}, but ${name} listens on port ${listeners.map(({ port }) => port).join(' and ')}. The simulation delivers it, whereas Node.js fails with ECONNREFUSED. Use http://${name}:${main.port}.`,
-    )
+  if (client === undefined || client.takesWholeBodies) return main
+  const ports = listeners.map(({ port }) => port).join(' and ')
+  return {
+    portRefusal: `${name} listens on port ${ports}, not on port ${requested[0]}: connection refused`,
   }
-  return main
 }

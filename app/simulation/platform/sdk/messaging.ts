@@ -17,7 +17,7 @@ import { msToUs } from '../../engine/instances/timers.ts'
 import { clonePayload, NotPlainDataError } from '../../engine/network/clone-payload.ts'
 import { Deque } from '../../engine/scheduler/deque.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import { describeValue, type SdkCallSite, warnAtCallSite } from './call-site.ts'
+import { createArgumentError, describeValue, type SdkCallSite } from './call-site.ts'
 import {
   bindingOptionRules,
   consumeOptionRules,
@@ -141,7 +141,9 @@ export function createMessagingBindings(
         if (instance.blockingJobs === 0) sent = send(payload)
         else {
           const copy = clonePayload(payload)
-          sent = new Promise((resolve) => sendWhenUnblocked(sim, instance, () => resolve(send(copy))))
+          sent = new Promise((resolve) =>
+            sendWhenUnblocked(sim, instance, () => resolve(send(copy))),
+          )
         }
       } catch (error) {
         throw explainArgumentCopyError(site, 'payload', error)
@@ -164,9 +166,9 @@ export function createMessagingBindings(
         hasOptions ? second : first,
       )
       if (!hasOptions && second !== undefined) {
-        const advice = 'It is ignored. Pass the options before the handler.'
+        const advice = 'Pass the options before the handler.'
         const problem = `options must be the second argument, but received ${describeValue(second)} after the handler.`
-        warnAtCallSite(site, 'order', () => `${problem} ${advice}`)
+        throw createArgumentError(site, `${problem} ${advice}`)
       }
       const schema = queue ? consumeOptionRules : subscribeOptionRules
       const options = pickConsumeSettings(hasOptions ? checkOptions(site, schema, first) : {})

@@ -60,8 +60,6 @@ export const callOptionRules = defineOptions({
   signal: {
     expected: 'an AbortSignal',
     accepts: (value) => value === null || isAbortSignal(value),
-    recover: () => undefined,
-    advise: () => 'It is ignored.',
   },
 })
 

@@ -7,6 +7,7 @@ import {
   httpHandlerMethod,
   httpProtocol,
   isHttpRequest,
+  isPortRefusal,
   untracedHeaders,
 } from '../../../model/trace/http-message-payloads.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
@@ -240,13 +241,14 @@ export function createServe(
       if (!isHttpRequest(message)) {
         throw createArgumentError(site, 'the call is not an HTTP request. Send it with fetch().')
       }
+      const listener = selectListener(site, message, caller as Caller)
+      if (isPortRefusal(listener)) return listener
       const body = message.isStreamed && findBodySource(message)
       // The duplicate of a streamed request has no body.
       const status = message.isStreamed && !body ? 400 : findRejectionStatus(message)
       if (status !== null) return { protocol: httpProtocol, status, headers: {} }
       if (body instanceof StreamedRequestBody)
         body.accept(findHttpCall(instance, caller as object)!)
-      const listener = selectListener(site, message, caller as Caller)
       const response = respond(listener, message, caller as Caller)
       if (listener !== undefined && response instanceof Promise) {
         listener.activeCount++

@@ -6,7 +6,7 @@ import type { AwaitContinuation, ServiceInstance } from '../../engine/instances/
 import { scheduleSleep } from '../../engine/instances/timers.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { withSourceLocation } from '../../engine/source-locations.ts'
-import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
+import { createArgumentError, type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import { createDeferredPromise, latestPromiseResolvers } from './deferred-promise.ts'
 import { workOptionRules } from './option-schemas.ts'
 import { omitSourceLineArgument } from './source-line-tracking.ts'
@@ -60,8 +60,7 @@ function selectStarter<Target>(
 ): StartWait<Target> {
   if (startBlocking === undefined) {
     const advice = "To cancel a wait, use setTimeout from 'node:timers/promises' with a signal."
-    warnAtCallSite(site, 'options', () => `the second argument is ignored. ${advice}`)
-    return start
+    throw createArgumentError(site, `there is no second argument. ${advice}`)
   }
   const checked = checkOptions(site, workOptionRules, options as WorkOptions)
   return checked?.blocking ? startBlocking : start

@@ -1,6 +1,6 @@
 /**
  * Validation of the arguments of SDK functions. A wrong value with which the function can still
- * work produces a warning, so that existing programs keep running. Any other throws a TypeError.
+ * work produces a warning. Any other throws a TypeError, and so does an unknown option.
  */
 
 import { findClosestName, formatList } from '../../../model/lab/name-suggestions.ts'
@@ -53,10 +53,7 @@ export function checkArgument<T>(
   return used as T
 }
 
-/**
- * Checks an optional options object and returns the one to use. Unknown options stay in it, because
- * the trace records the options of declarations as they were given.
- */
+/** Checks an optional options object and returns the one to use. */
 export function checkOptions<T extends object>(
   site: SdkCallSite,
   schema: OptionRules,
@@ -65,15 +62,12 @@ export function checkOptions<T extends object>(
 ): T | undefined {
   if (options === undefined || options === null) return undefined
   if (!isRecord(options)) {
-    warnAtCallSite(site, argument, () => {
-      const problem = `${argument} must be an object, but received ${describeValue(options)}.`
-      return `${problem} It is ignored. ${listOptions(schema)}`
-    })
-    return options
+    const problem = `${argument} must be an object, but received ${describeValue(options)}.`
+    throw createArgumentError(site, `${problem} ${listOptions(schema)}`)
   }
   for (const name in options) {
     if (schema.rules.has(name) || options[name] === undefined) continue
-    warnAtCallSite(site, `${argument}.${name}`, () => explainUnknownOption(name, schema))
+    throw createArgumentError(site, explainUnknownOption(name, schema))
   }
   let checked = options
   for (const [name, rule] of schema.rules) {
@@ -94,7 +88,7 @@ function explainUnknownOption(name: string, schema: OptionRules): string {
   const suggestion = findClosestName(name, [...schema.rules.keys()])
   const advice =
     schema.advice.get(name) ?? (suggestion ? `Did you mean '${suggestion}'?` : listOptions(schema))
-  return `the option ${describeValue(name)} is unknown and has no effect. ${advice}`
+  return `the option ${describeValue(name)} is unknown. ${advice}`
 }
 
 function listOptions({ rules }: OptionRules): string {

@@ -1,6 +1,8 @@
 /** Implements `http.Agent`. It limits concurrent requests, but has no pool of connections. */
-import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+
+import { warnAboutMissingMembers } from '../../report-refusal.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
+import { createUnsupportedError } from '../unsupported-api-errors.ts'
 import type { Emitter } from './stream-types.ts'
 
 export type HttpAgent = InstanceType<ReturnType<typeof defineAgent>>
@@ -18,6 +20,8 @@ interface AgentRequest {
 }
 
 const supportedOptions = ['keepAlive', 'maxSockets', 'timeout']
+/** These only tune the reuse of connections, and a new one costs nothing in the simulation. */
+const tuningOptions = ['keepAliveMsecs', 'maxFreeSockets', 'noDelay', 'scheduling']
 const missingMembers =
   'addRequest agentKeepAliveTimeoutBuffer createConnection createSocket defaultPort freeSockets ' +
   'getName keepAliveMsecs keepSocketAlive maxFreeSockets maxTotalSockets protocol removeSocket ' +
@@ -38,11 +42,10 @@ export function defineAgent({ loadModule }: BuiltinModuleContext) {
       this.options = { ...options }
       this.keepAlive = options.keepAlive ?? false
       this.maxSockets = options.maxSockets || Infinity
-      const ignored = Object.keys(options).filter((name) => !supportedOptions.includes(name))
-      if (ignored.length === 0) return
-      warnAtRunningCode(
-        `The simulation has no connection pool or TLS, so an Agent ignores these options: ${ignored.join(', ')}.`,
-      )
+      for (const [name, value] of Object.entries(options)) {
+        if (value === undefined || [...supportedOptions, ...tuningOptions].includes(name)) continue
+        throw createUnsupportedError(`The option ${name} of an Agent`, 'Remove it')
+      }
     }
 
     destroy(): void {

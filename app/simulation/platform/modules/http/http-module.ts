@@ -1,10 +1,11 @@
 /** Implements `node:http` and `node:https`, on which Express and axios run. */
+
 import { getReasonPhrase } from '../../../../model/trace/http-message-payloads.ts'
-import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import { warnAboutMissingMembers } from '../../report-refusal.ts'
 import { knownMethods, maxHeaderBytes } from '../../sdk/http-protocol-rules.ts'
 import { copyFunctions } from '../copy-functions.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
-import { createUnsupportedExports } from '../unsupported-api-errors.ts'
+import { createUnsupportedError, createUnsupportedExports } from '../unsupported-api-errors.ts'
 import { defineAgent, type HttpAgent } from './agent.ts'
 import { defineClientRequest } from './client-request.ts'
 import { validateHeaderName, validateHeaderValue } from './http-errors.ts'
@@ -33,7 +34,7 @@ function listStatusTexts(): Record<number, string> {
 function createClientExports(protocol: string, { Agent, ClientRequest }: ClientClasses): object {
   const selectAgent = (agent: unknown): HttpAgent => {
     if (agent instanceof Agent) return agent
-    if (agent) warnAtRunningCode('The simulation ignores an agent that is not an http.Agent.')
+    if (agent) throw createUnsupportedError('An agent of another class', 'Use http.Agent')
     return agent === false ? new Agent() : exports.globalAgent
   }
   const request = (...args: unknown[]) => {

@@ -1,13 +1,18 @@
 /** The server of `@hono/node-server` and `node:http`, on the SDK's `serve`. */
+
 import { setHandleOpen } from '../../../engine/instances/open-handles.ts'
+import { createCodedError } from '../../globals/node-errors.ts'
 import { warnAboutMissingMembers, warnAtRunningCode } from '../../report-refusal.ts'
+import { describeValue } from '../../sdk/call-site.ts'
 import { defaultKeepAliveMs } from '../../sdk/default-response-headers.ts'
 import { type PortListener, portListeners } from '../../sdk/http-listeners.ts'
 import { ListenerTable } from '../listener-table.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
+import { createUnsupportedError } from '../unsupported-api-errors.ts'
+import { firstEphemeralPort } from './http-socket.ts'
 
-interface ServerOptions {
-  readonly port?: number
+export interface ServerOptions {
+  readonly port?: unknown
   readonly hostname?: string
 }
 
@@ -38,15 +43,30 @@ export const acceptedSettings = {
   requestTimeout: 300_000,
 }
 
-const ignoredSettings = {
+const unsupportedSettings = {
   timeout: 0,
   maxConnections: undefined,
   maxHeadersCount: null,
   maxRequestsPerSocket: 0,
 }
 
-function warnAboutSetting(name: string): void {
-  warnAtRunningCode(`The simulated server ignores its ${name}. Enforce the limit in the handler.`)
+export function refuseSetting(name: string): never {
+  const advice = 'Remove it, and enforce any limit in the handler'
+  throw createUnsupportedError(`The setting ${name} of a server`, advice)
+}
+
+/** The port 0 selects a free one. */
+function choosePort(requested: unknown, open: readonly PortListener[]): number {
+  let port = Number(requested)
+  if (!(Number.isInteger(port) && port >= 0 && port < 65_536) || String(requested).trim() === '') {
+    const actual = `type ${typeof requested} (${describeValue(requested)})`
+    const message = `options.port should be >= 0 and < 65536. Received ${actual}.`
+    throw createCodedError(RangeError, 'ERR_SOCKET_BAD_PORT', message)
+  }
+  if (port > 0) return port
+  port = firstEphemeralPort
+  while (open.some((listener) => listener.port === port)) port++
+  return port
 }
 
 const missingMembers =
@@ -130,31 +150,29 @@ export function createHttpServer(
       setHandleOpen(instance, server, null)
       return server
     },
-    setTimeout(): object {
-      warnAboutSetting('timeout')
-      return server
+    setTimeout(ms?: number): object {
+      return ms ? refuseSetting('timeout') : server
     },
   }
   const listeners = new ListenerTable(server, (event) => {
     if (!extraEvents.includes(event)) warnAboutMissingEvent(event)
   })
-  for (const [name, value] of Object.entries(ignoredSettings)) {
-    let current = value
-    const set = (next: number): void => {
-      current = next
-      warnAboutSetting(name)
+  for (const [name, value] of Object.entries(unsupportedSettings)) {
+    const set = (next: unknown): void => {
+      if (next !== value) refuseSetting(name)
     }
-    Object.defineProperty(server, name, { get: () => current, set, configurable: true })
+    Object.defineProperty(server, name, { get: () => value, set, configurable: true })
   }
   warnAboutMissingMembers(server, 'a server', missingMembers, 'It does not model TCP connections.')
   httpServerStates.set(server, state)
+  /** Returns the port. */
   const listen = (
     app: object,
     options: ServerOptions,
     onListen?: (address: object) => void,
-  ): void => {
-    const port = Number(options?.port ?? 3000)
+  ): number => {
     const open = (instance.isHttpServerClosed ? undefined : portListeners.get(instance)) ?? []
+    const port = choosePort(options?.port ?? 3000, open)
     const others = open.filter((other) => other.port !== port)
     // All servers of an instance share one handler. `serve` reports a port that is used twice.
     if (open.length === 0 || others.length < open.length)
@@ -175,6 +193,7 @@ export function createHttpServer(
       listeners.emit('listening')
       return result
     })
+    return port
   }
   return { server, listeners, listen }
 }

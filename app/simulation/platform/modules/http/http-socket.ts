@@ -28,7 +28,7 @@ interface SocketWriter {
 const rawWriteRefusal =
   'In the simulation, the socket of a request cannot send raw bytes. Write them to the request or the response.'
 
-const firstEphemeralPort = 32_768
+export const firstEphemeralPort = 32_768
 const ephemeralPortCount = 28_232
 
 const missingMembers =

@@ -12,8 +12,14 @@ import {
 } from '../../sdk/http-listeners.ts'
 import { addImplicitHeaders } from '../../sdk/http-protocol-rules.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
+import { createUnsupportedError } from '../unsupported-api-errors.ts'
 import { createResetError, runListeners } from './http-errors.ts'
-import { acceptedSettings, createHttpServer } from './http-server.ts'
+import {
+  acceptedSettings,
+  createHttpServer,
+  refuseSetting,
+  type ServerOptions,
+} from './http-server.ts'
 import type { defineSocket } from './http-socket.ts'
 import type { IncomingMessageClass } from './incoming-message.ts'
 import type { ServerResponseClass } from './server-response.ts'
@@ -28,16 +34,14 @@ interface ServerClasses {
 const destroyWarning =
   'On this host, a server cannot close the connection of one request, so the client receives the status 500 instead.'
 
-function parseAddress([first, second]: unknown[]): { port: number; hostname?: string } {
+function parseAddress([first, second]: unknown[]): ServerOptions {
   const options =
     typeof first === 'object' && first !== null ? first : { port: first, host: second }
-  const { port, host } = options as Record<string, unknown>
-  if (!Number(port)) {
-    warnAtRunningCode(
-      `listen() received no port, so the simulation uses 3000, whereas Node.js ${Number.isNaN(port) ? 'throws an error' : 'chooses a random one'}. If the code reads PORT, add env: { PORT: '3000' } to the service in lab.ts.`,
-    )
-  }
-  return { port: Number(port) || 3000, ...(typeof host === 'string' && { hostname: host }) }
+  const { port, host, path } = options as Record<string, unknown>
+  if (path !== undefined || (typeof first === 'string' && !(Number(first) >= 0)))
+    throw createUnsupportedError('Listening on a socket file', 'Pass a port to listen()')
+  const isOmitted = port === undefined || port === null || typeof port === 'function'
+  return { port: isOmitted ? 0 : port, ...(typeof host === 'string' && { hostname: host }) }
 }
 
 export function createNodeServer(
@@ -110,20 +114,19 @@ export function createNodeServer(
         const message = 'Listen method has been called more than once without closing.'
         throw createCodedError(Error, 'ERR_SERVER_ALREADY_LISTEN', message)
       }
-      const address = parseAddress(rest)
       const handler = new MessageHandler((message, caller, responder) =>
-        handleRequest(message, caller, address.port, responder),
+        handleRequest(message, caller, port, responder),
       )
       instance.meter?.references.contents.set(handler, listeners)
+      const port = listen(handler, parseAddress(rest))
       addCallback('listening', rest.at(-1), true)
-      listen(handler, address)
       return server
     },
   })
   if (typeof args[0] === 'object')
     for (const [name, value] of Object.entries(args[0] ?? {})) {
       if (Object.hasOwn(acceptedSettings, name)) Reflect.set(server, name, value)
-      else warnAtRunningCode(`The simulated server ignores its ${name}.`)
+      else if (value !== undefined) refuseSetting(name)
     }
   addCallback('request', args.at(-1))
   return server

@@ -10,7 +10,7 @@ import { asyncContext } from '../../../engine/async-context.ts'
 import { sendWhenUnblocked } from '../../../engine/instances/blocked-instance.ts'
 import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import { type BodySink, maxChunkBytes } from '../../../engine/rpc/body-types.ts'
-import { Headers } from '../../globals/headers.ts'
+import type { Headers } from '../../globals/headers.ts'
 import { streamingWarning } from '../../globals/http-body.ts'
 import { createCodedError, createNodeArgumentTypeError } from '../../globals/node-errors.ts'
 import { findRunningLine, warnAboutMissingMembers } from '../../report-refusal.ts'
@@ -18,12 +18,12 @@ import { bindContext } from '../bind-context.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import { scheduleUntraced } from '../sockets/client-hooks.ts'
 import { defaultHighWaterMark } from '../stream-support.ts'
-import { runListeners, validateHeaderName, validateHeaderValue } from './http-errors.ts'
+import { defineHeaderStream } from './header-stream.ts'
+import { runListeners } from './http-errors.ts'
 import type { HttpSocket } from './http-socket.ts'
-import type { BufferClass, Emitter, Listener } from './stream-types.ts'
+import type { BufferClass, Listener } from './stream-types.ts'
 
 export type OutgoingMessageClass = ReturnType<typeof defineOutgoingMessage>
-type HeaderValue = string | number | readonly string[]
 type WriteCallback = (error: Error | null) => void
 
 interface CorkedWrite {
@@ -47,7 +47,6 @@ const createDestroyedError = (): Error =>
 
 export function defineOutgoingMessage(context: BuiltinModuleContext) {
   const { sim, instance, loadModule } = context
-  const Stream = loadModule('stream').Stream as new () => Emitter
   const Buffer = loadModule('buffer').Buffer as BufferClass
   const nextTick = loadModule('process').nextTick as (task: () => void) => void
 
@@ -70,8 +69,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
     return typeof last === 'function' ? bindContext(sim, last as WriteCallback) : undefined
   }
 
-  abstract class OutgoingMessage extends Stream {
-    headersSent = false
+  abstract class OutgoingMessage extends defineHeaderStream(context) {
     sendDate = false
     writable = true
     writableEnded = false
@@ -96,8 +94,6 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
     /** Whether the operating system has accepted the headers. */
     #isHeadAccepted = false
     #hasEndedCall = false
-    /** The keys are the lowercase names. */
-    readonly #headers = new Map<string, { name: string; value: HeaderValue }>()
     /** What has been accepted while the headers have not left. */
     #chunks: Uint8Array[] = []
     #chunkBytes = 0
@@ -129,49 +125,6 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
 
     get connection(): HttpSocket | null {
       return this.socket
-    }
-
-    setHeader(name: string, value: HeaderValue): this {
-      this._assertNotSent('set')
-      validateHeaderName(name)
-      validateHeaderValue(name, value)
-      this.#headers.set(name.toLowerCase(), { name, value })
-      return this
-    }
-    setHeaders(headers: unknown): this {
-      if (!(headers instanceof Headers || headers instanceof Map))
-        throw createNodeArgumentTypeError('headers', 'an instance of Headers or Map', headers)
-      for (const [name, value] of headers) {
-        const isCookieList = name === 'set-cookie' && headers instanceof Headers
-        this.setHeader(name, isCookieList ? headers.getSetCookie() : value)
-      }
-      return this
-    }
-    appendHeader(name: string, value: HeaderValue): this {
-      const earlier = this.getHeader(name)
-      return this.setHeader(
-        name,
-        earlier === undefined ? value : [earlier, value].flat().map(String),
-      )
-    }
-    getHeader(name: string): HeaderValue | undefined {
-      return this.#headers.get(name.toLowerCase())?.value
-    }
-    getHeaders(): object {
-      return Object.fromEntries([...this.#headers].map(([name, { value }]) => [name, value]))
-    }
-    getHeaderNames(): string[] {
-      return [...this.#headers.keys()]
-    }
-    getRawHeaderNames(): string[] {
-      return [...this.#headers.values()].map(({ name }) => name)
-    }
-    hasHeader(name: string): boolean {
-      return this.#headers.has(name.toLowerCase())
-    }
-    removeHeader(name: string): void {
-      this._assertNotSent('remove')
-      this.#headers.delete(name.toLowerCase())
     }
 
     flushHeaders(): void {
@@ -233,7 +186,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       this.writableEnded = true
       this.finished = true
       if (this.#canStream && !this.destroyed && this.#chunkBytes > maxChunkBytes) {
-        const headers = this.#copyHeaders()
+        const headers = this._copyHeaders()
         if (!isChunked && !headers.has('content-length'))
           headers.set('content-length', this.#chunkBytes)
         this.#start(headers, true)
@@ -245,29 +198,8 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       instance.acceptedWrites.delete(this._flush)
       this.#finishWrites(null)
       if (this.#hasEndedCall) return this
-      this._transmit({ headers: this.#copyHeaders(), body: Buffer.concat(this.#chunks), isChunked })
+      this._transmit({ headers: this._copyHeaders(), body: Buffer.concat(this.#chunks), isChunked })
       return this
-    }
-
-    #copyHeaders(): Headers {
-      const headers = new Headers()
-      for (const [name, { value }] of this.#headers) {
-        const items = [value].flat().map(String)
-        for (const item of name === 'cookie' ? [items.join('; ')] : items)
-          headers.append(name, item)
-      }
-      return headers
-    }
-
-    /** Accepts an object, an array of pairs, or an array in which names and values alternate. */
-    _addHeaders(headers: object): void {
-      if (!Array.isArray(headers)) {
-        for (const [name, value] of Object.entries(headers)) this.setHeader(name, value)
-        return
-      }
-      const list = Array.isArray(headers[0]) ? headers.flat() : headers
-      for (let i = 0; i < list.length; i += 2) this.removeHeader(list[i])
-      for (let i = 0; i < list.length; i += 2) this.appendHeader(list[i], list[i + 1])
     }
 
     /** Called after the exchange has ended, or when its connection is lost. */
@@ -277,12 +209,6 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       this.destroyed = true
       instance.acceptedWrites.delete(this._flush)
       this.emit('close')
-    }
-
-    _assertNotSent(verb: string): void {
-      if (!this.headersSent) return
-      const message = `Cannot ${verb} headers after they are sent to the client`
-      throw createCodedError(Error, 'ERR_HTTP_HEADERS_SENT', message)
     }
 
     #startUnlessEndedAtOnce(): void {
@@ -295,7 +221,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       const start = (): void => {
         if (this.writableEnded || this.#sink !== null) return
         if (!this.#canStream) this._collectBody(() => warnAboutLimit(site, streamingWarning))
-        else if (!this.destroyed) this.#start(this.#copyHeaders(), false)
+        else if (!this.destroyed) this.#start(this._copyHeaders(), false)
       }
       scheduleUntraced(context, 0, sim.streamsBodies ? bindContext(sim, start) : start)
     }
@@ -372,7 +298,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
     readonly _flush = (): void => {
       const canStart = this.#canStream && this._isConnected && !this.writableEnded
       if (canStart && this.#isHeadAccepted && this.#sink === null)
-        this.#start(this.#copyHeaders(), false)
+        this.#start(this._copyHeaders(), false)
       this.#sink?.flush()
     }
 
@@ -405,7 +331,7 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
         bindContext(sim, () => {
           if (this.writableEnded || this.#hasEndedCall) return
           this.#hasEndedCall = true
-          const headers = this.#copyHeaders()
+          const headers = this._copyHeaders()
           headers.delete('content-length')
           this._transmit({ headers, body: Buffer.concat(this.#chunks), isChunked: true })
         }),

@@ -3,7 +3,7 @@
 import type { AbortSignal } from '../../globals/abort.ts'
 import { installedGlobals } from '../../globals/installed-globals.ts'
 import { createCodedError } from '../../globals/node-errors.ts'
-import { warnAtRunningCode } from '../../report-refusal.ts'
+import { createUnsupportedError } from '../unsupported-api-errors.ts'
 import type { HttpAgent } from './agent.ts'
 import { validateHeaderName } from './http-errors.ts'
 
@@ -20,7 +20,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal
 }
 
-const ignoredOptions = ['socketPath', 'lookup', 'createConnection', 'localAddress', 'localPort']
+const unsupportedOptions = ['socketPath', 'lookup', 'createConnection', 'localAddress', 'localPort']
 
 export const getDefaultPort = (protocol: string): number => (protocol === 'https:' ? 443 : 80)
 
@@ -50,8 +50,8 @@ export function parseRequestOptions(protocol: string, [first, second]: unknown[]
     )
   const method = String(given.method || 'GET').toUpperCase()
   validateHeaderName(method, 'Method')
-  for (const name of ignoredOptions)
-    if (given[name]) warnAtRunningCode(`In the simulation, a request ignores its option ${name}.`)
+  for (const name of unsupportedOptions)
+    if (given[name]) throw createUnsupportedError(`The option ${name} of a request`, 'Remove it')
   const host = String(given.hostname || given.host || 'localhost')
   const port = Number(given.port) || getDefaultPort(protocol)
   return { ...given, protocol, host, port, method, path }
