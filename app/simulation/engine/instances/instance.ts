@@ -70,6 +70,8 @@ export interface DeployedService {
   readonly component?: ComponentSpec['kind'] | undefined
   /** Set for a component, which receives an HTTP body only as a whole. */
   takesWholeBodies?: boolean
+  /** Set for an outside program, whose requests name the port of a proxy instead of a server. */
+  callsThroughProxy?: boolean
   /** The time that the platform takes to start an instance. */
   readonly startUs: number
   /**

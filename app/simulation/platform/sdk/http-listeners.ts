@@ -75,7 +75,8 @@ export function selectListener(
   const { name, env } = instance.service
   const main = listeners.find(({ port }) => port === Number(env?.PORT)) ?? listeners[0]!
   const client = sim.deployment.services.get(caller.from.split('#')[0]!)
-  if (client === undefined || client.takesWholeBodies) return main
+  if (client === undefined || client.component !== undefined || client.callsThroughProxy)
+    return main
   const ports = listeners.map(({ port }) => port).join(' and ')
   return {
     portRefusal: `${name} listens on port ${ports}, not on port ${requested[0]}: connection refused`,

@@ -318,6 +318,7 @@ export class ProgramService {
     const isSdkCall =
       method === 'POST' && service.allReplicas.some((it) => it.instance.handlers.has(handler))
     const name = isSdkCall ? handler : getRouteNamer(service).getName(method, path.split('?')[0]!)
+    instance.service.callsThroughProxy = true
     const message = { protocol: httpProtocol, ...request } as HttpRequestMessage
     const payload = isSdkCall ? parseJson(request.body) : message
     const controller = new AbortController()
