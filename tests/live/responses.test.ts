@@ -22,6 +22,7 @@ message Text { string value = 1; }
 service Files {
   rpc Repeat(Text) returns (Text);
   rpc Wait(Text) returns (Text);
+  rpc Watch(Text) returns (stream Text);
   rpc Download(Text) returns (stream Text);
 }`,
   'services/files.ts': `import { createServer } from 'node:http'
@@ -43,6 +44,15 @@ const serveRpc = connectNodeAdapter({
         await new Promise((resolve) => signal.addEventListener('abort', resolve))
         status.waiting--
         return text
+      },
+      async *watch(text, { signal }) {
+        status.waiting++
+        try {
+          await new Promise((resolve) => signal.addEventListener('abort', resolve))
+          for (;;) yield text
+        } finally {
+          status.waiting--
+        }
       },
       async *download() {
         for (const value of createBlocks()) yield { value }
@@ -91,11 +101,11 @@ const readHeaders = async (stream: ClientHttp2Stream): Promise<IncomingHttpHeade
 test('a service notices a client that leaves before the headers', async () => {
   const lab = await serveFiles()
   const request = get(`${lab.url}/wait`).on('error', () => {})
-  const call = lab.call('Wait')
-  await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 2 })
+  const calls = [lab.call('Wait'), lab.call('Watch')]
+  await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 3 })
   request.destroy()
-  await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 1 })
-  call.destroy()
+  await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 2 })
+  for (const call of calls) call.destroy()
   await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 0 })
   await lab.stop()
 })
