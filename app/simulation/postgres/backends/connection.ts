@@ -7,7 +7,7 @@ import {
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
 import { classifyStatement, type SqlStatementInfo } from '../sql/classify-statement.ts'
-import { countPlanReadsAsHits } from '../sql/plan-buffers.ts'
+import { countPlanReadsAsHits, omitPlanningBuffers } from '../sql/plan-buffers.ts'
 import {
   assertInternalSqlSucceeded,
   explainSqlParameterCountMismatch,
@@ -151,6 +151,7 @@ export class BackendConnection {
     if (statement.isPlan) {
       response.rows = removeHistoryTriggersFromPlan(response.rows)
       countPlanReadsAsHits(response.rows)
+      response.rows = omitPlanningBuffers(response.rows)
       if (driver !== null) driver.rows = formatPlanCells(response.rows)
     }
     if (response.error === null && statement.kind === 'schema')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { countPlanReadsAsHits } from './plan-buffers.ts'
+import { countPlanReadsAsHits, omitPlanningBuffers } from './plan-buffers.ts'
 
 function rewrite(plan: unknown) {
   const row = { 'QUERY PLAN': plan }
@@ -25,4 +25,19 @@ test('counts reads as hits in every node of a JSON plan', () => {
   expect(rewrite([{ Plan: { ...blocks(5, 2, 2), Plans: [blocks(1, 1)] } }])).toEqual([
     { Plan: { ...blocks(7), Plans: [blocks(2)] } },
   ])
+})
+
+test.each([
+  [
+    ['Result', 'Planning:', '  Buffers: shared hit=9', 'Planning Time: 0 ms'],
+    ['Result', 'Planning Time: 0 ms'],
+  ],
+  [
+    ['Planning:', '  Buffers: shared hit=9', '  Memory: used=8kB'],
+    ['Planning:', '  Memory: used=8kB'],
+  ],
+  [[[{ Planning: { 'Shared Hit Blocks': 9 } }]], [[{ Planning: { 'Shared Hit Blocks': 0 } }]]],
+])('omits the buffers of planning from %j', (plans, expected) => {
+  const toRows = (values: unknown[]) => values.map((value) => ({ 'QUERY PLAN': value }))
+  expect(omitPlanningBuffers(toRows(plans))).toEqual(toRows(expected))
 })

@@ -14,6 +14,21 @@ export function countPlanReadsAsHits(rows: readonly unknown[]): void {
   }
 }
 
+/**
+ * Reports no buffers for planning, as on a connection that has long been in use. They count what
+ * the backend's caches lack, and the triggers of a run that is displayed fill those caches.
+ */
+export function omitPlanningBuffers(rows: readonly unknown[]): unknown[] {
+  const plans = (rows as Record<string, unknown>[]).map((row) => row['QUERY PLAN'])
+  for (const entry of plans.filter(Array.isArray).flat()) {
+    if (entry.Planning?.['Shared Hit Blocks']) entry.Planning['Shared Hit Blocks'] = 0
+  }
+  const at = plans.indexOf('Planning:')
+  if (at < 0 || !String(plans[at + 1]).startsWith('  Buffers:')) return [...rows]
+  const hasOtherDetails = String(plans[at + 2]).startsWith('  ')
+  return rows.filter((_, i) => i !== at + 1 && (i !== at || hasOtherDetails))
+}
+
 function rewriteText(counts: string): string {
   const accesses = counts.match(/(?<=(?:hit|read)=)\d+/g) ?? []
   return `shared hit=${accesses.reduce((sum, count) => sum + Number(count), 0)}`
