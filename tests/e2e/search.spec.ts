@@ -17,8 +17,8 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }
   await dialog.getByRole('button', { name: 'Search' }).click()
 
   const found = dialog.getByRole('region', { name: 'Search results' })
-  // The count includes the race tests.
-  await expect(found).toContainText(/(8|14) runs/, { timeout: 90_000 })
+  // The count includes three race tests.
+  await expect(found).toContainText('11 runs', { timeout: 90_000 })
   const tried = found.getByRole('region', { name: 'Tried', exact: true })
   await expect(tried.getByRole('rowheader')).toHaveText(['broker', 'database/order', 'order'])
   const notTried = found.getByRole('region', { name: 'Not tried' })
