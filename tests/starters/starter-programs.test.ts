@@ -13,7 +13,6 @@ import {
 } from '../../app/content/starters/starter-types.ts'
 import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
 import { listStarters } from '../../workers/starters.ts'
-import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { hasToolchain, toolchainEnv } from './toolchains.ts'
@@ -70,10 +69,11 @@ describe.for(starterLanguages)('%s', (language) => {
 
   /** A busy computer can withhold a verdict, but it must never cause a wrong one. */
   async function judge(checkCommand: string): Promise<ProgramReport['verdict']> {
+    const command = `${checkCommand} --json --no-fail-on-violation`
     for (let attempt = 1; ; attempt++) {
       const { verdict }: ProgramReport = JSON.parse(
         // Some versions of Maven print color codes even if they are quiet.
-        (await runShell(`${checkCommand} --json`, folder)).replace(/^[^{]*/, ''),
+        (await runShell(command, folder)).replace(/^[^{]*/, ''),
       )
       if (verdict.result !== 'withheld' || attempt === 3) return verdict
     }
@@ -92,7 +92,7 @@ describe.for(starterLanguages)('%s', (language) => {
   )
 
   const { exercise, reason } = judgedExercises[language]
-  test.runIf(isInstalled && installedPostgresBinaries)(
+  test.runIf(isInstalled)(
     `${exercise} fails for the lab's reason, and its solution passes`,
     { timeout },
     async () => {
