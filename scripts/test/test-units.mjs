@@ -93,6 +93,17 @@ async function runUnit(unit, options) {
   return result
 }
 
+/** These units judge programs in real time, and a busy computer withholds their verdicts. */
+const solitaryUnits = ['tests/starters/starter-programs.test.ts']
+
+/**
+ * Two windows on one display would take the focus and the clipboard from each other.
+ * @param {TestUnit[]} units
+ */
+const canShare = (...units) =>
+  !units.some(({ name }) => solitaryUnits.includes(name)) &&
+  !(sharesDisplay && units.every(({ kind }) => kind === 'specs'))
+
 /**
  * Returns a step that runs units until none is left.
  * @param {string} title
@@ -107,10 +118,8 @@ export const createUnitsStep = (title, takeUnit, options) => async () => {
   const running = new Map()
   /** @type {StepResult[]} */
   const results = []
-  // Two windows on one display would take the focus and the clipboard from each other.
   /** @param {TestUnit} unit */
-  const canStart = ({ kind }) =>
-    !(sharesDisplay && kind === 'specs' && [...running.keys()].some((it) => it.kind === 'specs'))
+  const canStart = (unit) => [...running.keys()].every((other) => canShare(unit, other))
   while (true) {
     const hasBailed = options.bail && results.some(({ failed }) => failed > 0)
     const hasRoom = running.size < (options.jobs ?? defaultJobs)
