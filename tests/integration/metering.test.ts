@@ -139,7 +139,7 @@ await time('db', "select 'unlogged' as temp")`
   })
 })
 
-test('runs a retry beside the first attempt, and a nested query on another connection', async () => {
+test('gives a retry and a nested query separate connections', async () => {
   const code = `handle('slow', async () => { await db.transaction(() => sleep(1500)) })
 handle('nested', () => db.transaction(() => db.query('select 1')).then(() => 'ok'))`
   const client = `await Promise.all([time('slow'), sleep(100).then(() => time('slow'))])

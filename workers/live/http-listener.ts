@@ -34,7 +34,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
   '.json': 'application/json',
 }
-const slowUploadRefusal = `A request reaches its service only when its body is complete, which must take at most ${programLimits.uploadMs / 1000} s. Send the body at once.`
+const slowUploadRefusal = `A request reaches its service only when its body is complete, which must take at most ${programLimits.uploadMs / 1000} s. Send the whole body without a pause.`
 const pagePolicy =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 

@@ -1,6 +1,6 @@
 /**
  * Sends the requests of one PostgreSQL client to the run. The run ends each request with a Sync, so
- * a transaction block stands in for the implicit transaction of a pipeline.
+ * a pipeline uses a transaction block instead of an implicit transaction.
  *
  * For example, `Parse, Bind, Execute, Bind, Execute, Sync` reaches the run as `begin`, two
  * statements with their parameters, and `commit`.
@@ -25,7 +25,7 @@ export class RequestError extends Error {
   }
 }
 
-/** As the first statement of a pipeline, these commit at once or need a transaction block. */
+/** If one of these starts a pipeline, it commits immediately or needs a transaction block. */
 const standalonePattern =
   /^(?:vacuum|discard\s+all|(?:create|drop|reindex)\b.*\bconcurrently|lock|declare|savepoint)\b/is
 const invalidTerminationCode = '2D000'

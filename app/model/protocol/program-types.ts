@@ -19,7 +19,7 @@ export const programLimits = {
   processes: 8,
   /** The size of a streamed request to the program. */
   uploadBytes: 8 << 20,
-  /** The time within which the program must finish a streamed request of its own. */
+  /** The time limit for a streamed request that the program sends. */
   uploadMs: 1_000,
   /** A program must connect to its database before this many responses and acknowledgments. */
   answersWithoutDatabase: 3,

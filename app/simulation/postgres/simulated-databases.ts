@@ -151,7 +151,7 @@ export class SimulatedDatabases
   #commitDelays: Map<DatabaseHealth, CommitDelay> | null = null
   /** The scheduler of each primary, by its name. */
   readonly #commits = new Map<string, CommitScheduler>()
-  /** Whether held and delayed commits take effect at once, and only their responses are late. */
+  /** Whether a fault delays only the response to a commit, and not the commit itself. */
   #holdsOnlyResponses = false
   /** The primaries. Unlike {@link #databases}, it has no read replicas. */
   readonly #prepared: readonly PreparedDatabase[]
@@ -392,7 +392,7 @@ export class SimulatedDatabases
   }
 
   /**
-   * A statement that does not wait is executed at once and then takes virtual time. If it has
+   * Unless a statement waits, its execution ends before its virtual time elapses. If it has
    * committed a write, the cancellation comes too late, which PostgreSQL also permits.
    */
   #cancel(job: PendingStatement): void {

@@ -19,8 +19,8 @@ interface AwaitedLock {
 }
 
 /**
- * A statement that wants a locked row waits for the transaction that locked it. It usually has a
- * lock on the row's tuple meanwhile. Otherwise, the row is in a table that both sessions write.
+ * A statement that wants a locked row waits for the transaction that locked it. While it waits, it
+ * usually holds the row's tuple lock. Otherwise, the row is in a table that both sessions write.
  * Later statements wait for that tuple lock, so the row's holder is what blocks the first in line.
  * The search path excludes the functions of services, which could overload the built-in ones.
  */
