@@ -41,20 +41,23 @@ export function listLabIds(folder: string): readonly string[] {
 
 /** Reads the files of one lab without parsing them. */
 export function readLabFiles(folder: string, id: string): LabFiles {
-  const onDisk = readTextFolder(getLabFolder(folder, id))
+  const onDisk = readTextFolder(getLabFolder(folder, id), isCatalogFile)
   const sharedManifest = findSharedManifest(onDisk)
   return { id, files: expandLabFolder(onDisk), ...(sharedManifest && { sharedManifest }) }
 }
 
 /** Reads every file below a folder. The keys are sorted relative paths with `/` separators. */
-function readTextFolder(folder: string): Readonly<Record<string, string>> {
+export function readTextFolder(
+  folder: string,
+  isOmitted: (name: string) => boolean = () => false,
+): Readonly<Record<string, string>> {
   const found: [string, string][] = []
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = path.join(entry.parentPath, entry.name)
     // Dot files belong to an editor or the operating system.
     if (entry.name.startsWith('.') || !statSync(file).isFile()) continue
     const name = path.relative(folder, file).split(path.sep).join('/')
-    if (isCatalogFile(name)) continue
+    if (isOmitted(name)) continue
     const text = decodeFile(file)
     found.push([name, name.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')])
   }

@@ -94,7 +94,10 @@ async function runUnit(unit, options) {
 }
 
 /** These units judge programs in real time, and a busy computer withholds their verdicts. */
-const solitaryUnits = ['tests/starters/starter-programs.test.ts']
+const solitaryUnits = [
+  'tests/starters/starter-programs.test.ts',
+  'tests/starters/template-programs.test.ts',
+]
 
 /**
  * Two windows on one display would take the focus and the clipboard from each other.

@@ -22,7 +22,7 @@ const cacheFolder = path.join(root, 'out', 'types')
 const fixtures = ['sdk-lab', 'outbox-lab'].map((name) => path.join(root, 'tests', 'fixtures', name))
 const labsFolder = path.join(root, 'patterns')
 const resources = ['challenges', 'courses', 'guides']
-  .concat(['lab', 'starter', 'starter-http'].map((name) => `templates/${name}`))
+  .concat(['lab', 'starter', 'starter-http', 'webhook', 'job'].map((name) => `templates/${name}`))
   .map((name) => path.join(root, 'resources', name))
 const labs = process.argv
   .slice(2)

@@ -1,5 +1,6 @@
 /** Finds what a lab file imports from the files that are evaluated before it, and from patches. */
 import type { ImportDeclaration } from 'acorn'
+import { labSettingsFile } from '../../app/model/lab/lab-files.ts'
 import { isPatchFile, patchNameRule } from '../../app/model/lab/patch-files.ts'
 import { resolveSupportImport } from '../../app/model/lab/support-files.ts'
 import type { ImportedBinding, ModuleLink } from '../../app/model/protocol/compiled-module.ts'
@@ -36,6 +37,7 @@ export function extractLabLinks(sourceFile: SourceFile, names: ScopeAnalysis): M
 function resolveSpecifier(importer: string, specifier: string): string | null {
   const supportFile = resolveSupportImport(importer, specifier)
   if (supportFile !== null) return supportFile
+  if (specifier === `./${labSettingsFile}`) return labSettingsFile
   if (importer !== 'lab.ts' && /^\.\/lab(\.[jt]s)?$/.test(specifier)) return 'lab.ts'
   if (importer !== 'exercises.ts' && importer !== 'views.ts') return null
   if (/^\.\/checks(\.[jt]s)?$/.test(specifier)) return 'checks.ts'
@@ -64,7 +66,7 @@ function describeRejection(sourceFile: SourceFile, specifier: string): string {
   if (sourceFile.file === 'views.ts' && specifier.startsWith('.'))
     return `'${specifier}' cannot be imported. views.ts can import only 'orrery', './lab.ts', and './checks.ts'`
   if (sourceFile.file === 'checks.ts' && specifier.startsWith('.'))
-    return `'${specifier}' cannot be imported. checks.ts can import only 'orrery' and './lab.ts'`
+    return `'${specifier}' cannot be imported. checks.ts can import only 'orrery', './lab.ts', and './${labSettingsFile}'`
   const advice = specifier.startsWith('.')
     ? `${sourceFile.file} cannot import another file. Copy the code into this file`
     : `the module '${specifier}' is not available in a lab file`

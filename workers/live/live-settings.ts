@@ -25,6 +25,7 @@ const settingsSchema = z.strictObject({
   checks: z.array(z.string()).default([]),
   programChecks: z.array(z.string()).default([]),
   programKnobs: knobsSchema,
+  programConnectsFirst: z.boolean().default(false),
   views: z.array(z.string()).default([]),
   routes: z.array(z.string()).default([]),
   steps: z.array(stepSchema).default([]),

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
+import { labDefinitionFiles, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { LiveCommand } from '../../app/model/protocol/live-types.ts'
 import type { RunActivity, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { IncrementalHash } from '../../app/simulation/engine/recording/trace-recorder-types.ts'
@@ -185,8 +185,10 @@ export class SimulationRunner {
   ) {
     const { exercise } = options
     const shown = shownTables()
-    // All tables have been read, so one of the run's databases can be reused for the checks.
-    const start = () => this.pool.takeEmpty(prepared.databases)
+    // All tables have been read, so SQL checks can reuse a database unless `run.query` needs it.
+    const { files } = prepared.spec.lab
+    const isQueried = labDefinitionFiles.some((file) => files[file]?.includes('.query'))
+    const start = () => this.pool.takeEmpty(isQueried ? [] : prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
     return {
       outcome: session.finish(tables(), { ...options, executeQuery: querySql }),

@@ -3,6 +3,7 @@ import { selectSystemFiles } from '../../model/lab/exercise-systems.ts'
 import {
   isServiceCode,
   type LabFileMap,
+  labSettingsFile,
   patternVariantId,
   resolveVariantFiles,
 } from '../../model/lab/lab-files.ts'
@@ -14,7 +15,7 @@ type EmbeddedCode = Pick<Replay, 'variant' | 'code' | 'files'>
 /** Exercises and their patches contain solutions, so a replay never has them. */
 export function isEmbeddablePath(path: string): boolean {
   if (path === 'exercises.ts' || path.startsWith('exercises/')) return false
-  return isServiceCode(path) || /^[a-z][\w-]*\.ts$/i.test(path)
+  return isServiceCode(path) || path === labSettingsFile || /^[a-z][\w-]*\.ts$/i.test(path)
 }
 
 /** Returns whether a replay can run without its lab. */

@@ -8,8 +8,8 @@ export interface FailureReport {
   readonly title: string
   /** Markdown. It is empty if the learner has edited a lab without a task. */
   readonly task: string
-  /** A unified diff from the code that the learner was given. */
-  readonly patch: string
+  /** A unified diff from the code that the learner was given, if there is such code. */
+  readonly patch?: string
   /** What did not hold, what was observed, and under which conditions. */
   readonly findings: readonly string[]
   readonly story: Story | null
@@ -36,7 +36,7 @@ export function formatFailureMarkdown(report: FailureReport): string {
   const { title, task, patch, findings, story, output } = report
   const sections = {
     Task: task,
-    'My change': fence('diff', patch) || 'I have not changed the code.',
+    'My change': patch !== undefined && (fence('diff', patch) || 'I have not changed the code.'),
     Failure: fence('text', findings.join('\n')),
     History: story && fence('text', formatStory(story).join('\n')),
     Output: output && fence('text', formatOutput(output)),

@@ -23,6 +23,8 @@ export type LabFileMap = Readonly<Record<string, string>>
 export const patternVariantId = 'pattern'
 /** The files that define a lab, as opposed to its services. */
 export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts', 'views.ts'] as const
+/** Values that the definition of a lab in a folder can import. */
+export const labSettingsFile = 'settings.json'
 /** The files that every lab has in addition to its services and variants. */
 const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 

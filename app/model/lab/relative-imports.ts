@@ -17,6 +17,7 @@ export function listImportTargets(importer: string, specifier: string): string[]
     else if (part !== '.' && part !== '') parts.push(part)
   }
   const stem = parts.join('/')
+  if (stem.endsWith('.json')) return [stem]
   // `bank_pb.ts` is generated from `bank.proto`.
   if (stem.endsWith('_pb')) return [`${stem}.ts`, stem.replace(/_pb$/, '.proto')]
   return [`${stem}.ts`, [...parts, 'index.ts'].join('/')]

@@ -90,7 +90,13 @@ const faultSchemas = {
     atMs: ms,
     drainMs: z.optional(ms),
   }),
-  pause: z.strictObject({ kind: z.literal('pause'), target: name, fromMs: ms, untilMs: ms }),
+  pause: z.strictObject({
+    kind: z.literal('pause'),
+    target: name,
+    fromMs: ms,
+    untilMs: ms,
+    after: z.optional(z.strictObject({ point: name, nth })),
+  }),
   slow: z.strictObject({
     kind: z.literal('slow'),
     target: name,

@@ -22,6 +22,8 @@ export const liveLimits = {
 
 export interface LiveOptions extends Pick<LiveRecording, 'checks' | 'views' | 'routes'> {
   readonly hasFixedDate: boolean
+  /** Whether a program must connect to its database when it first reports a success. */
+  readonly connectsFirst?: boolean
   /** The service that an outside program replaces. */
   readonly program?: ReplacedService
 }

@@ -23,6 +23,8 @@ export const programLimits = {
   uploadMs: 1_000,
   /** A program must connect to its database before this many responses and acknowledgments. */
   answersWithoutDatabase: 3,
+  /** With `programConnectsFirst`, it must connect within this time after its first success. */
+  connectMs: 3_000,
 } as const
 
 /** What the parent must do with one process of the program. Each start of an instance is one. */
@@ -64,10 +66,13 @@ export interface ProgramResult {
   readonly abandonedRequests: number
   /** Whether a service of the lab sent one of them, and no later copy was answered in time. */
   readonly hasStalledCaller: boolean
-  /** How often it reached each kind of crash point, such as `commit`. */
+  /** How often it reached each kind of crash point, such as `commit`, and each distinct one,
+   * such as `commit:insert into orders`. */
   readonly crashPointCounts: Readonly<Record<string, number>>
   /** The first error with which Orrery refused something that a real server supports. */
   readonly refusedFeature?: string
+  /** Its last response, such as `404 to POST /orders`, if it has rejected every request. */
+  readonly rejection?: string
   /** Present if the service has a database, to which no process has connected. */
   readonly ignoresDatabase?: true
 }

@@ -1202,7 +1202,14 @@ export type Fault =
   | { kind: 'restart'; target: string; atMs: number }
   | { kind: 'start'; service: string; atMs: number; version?: string; place?: string }
   | { kind: 'stop'; target: string; atMs: number; drainMs?: number }
-  | { kind: 'pause'; target: string; fromMs: number; untilMs: number }
+  /** With `after`, the times count from that crash point, and only its instance is paused. */
+  | {
+      kind: 'pause'
+      target: string
+      fromMs: number
+      untilMs: number
+      after?: { point: string; nth: number }
+    }
   | { kind: 'slow'; target: string; factor: number; fromMs: number; untilMs: number }
   | ({ kind: 'skew'; target: string; atMs: number } & ClockSkew)
   | { kind: 'partition'; a: string; b: string; fromMs: number; untilMs: number }
@@ -2294,6 +2301,11 @@ export interface Run {
    * has a primary key.
    */
   table<Row = any>(service: string, table: string): readonly Row[]
+  /**
+   * Executes a read-only statement on a service's own database at the end of the run, and returns
+   * its rows. If the statement fails, the check is not evaluated. Only the simulation host has it.
+   */
+  query<Row = any>(service: string, sql: string): readonly Row[]
   /**
    * Returns a percentile of `values` by the nearest-rank method, where `p` is from 0 to 1. Returns
    * 0 for an empty array.

@@ -104,6 +104,8 @@ export function validateRunTargets(
         `A crash cannot be triggered by an event number on ${host}, because the order of events is not repeatable. ${advice}`,
       )
     }
+    if (host !== undefined && 'after' in fault)
+      throw new LabError(file, `A pause cannot wait for a crash point on ${host}. Give it a time.`)
     const subject = `A ${fault.kind} fault`
     switch (fault.kind) {
       case 'crash':

@@ -95,3 +95,12 @@ export interface PageHistoryApi {
   listAccesses(service: string): StatementAccesses[]
   listRowPages(service: string, table: string, where: string, params: unknown[]): PageRows[]
 }
+
+/** The key under which the final tables of a run offer a {@link FinalQuery}. */
+export const finalQueryKey = Symbol('finalQuery')
+
+/** Executes a read-only statement after a run. Returns undefined if the service has no database. */
+export type FinalQuery = (
+  service: string,
+  sql: string,
+) => { readonly rows: unknown[]; readonly error: { readonly message: string } | null } | undefined

@@ -1,4 +1,6 @@
 import type { TableDefinition } from '../../model/trace/format.ts'
+import { type FinalQuery, finalQueryKey } from '../engine/database-interface.ts'
+import type { OwnerConnection } from './tables/owner-connection.ts'
 import {
   combineLazyTables,
   type EndOfRunTables,
@@ -10,6 +12,7 @@ import {
 /** A database whose tables can be read unless its backend has terminated. */
 interface Source {
   readonly fatal: string | null
+  readonly owner: OwnerConnection
   finalTables(): EndOfRunTables
 }
 
@@ -31,7 +34,14 @@ export class EndOfRunTableReader {
 
   /** Returns the tables as checks see them. */
   onDemand(): LazyTableRows {
-    return this.#combine('tables')
+    const query: FinalQuery = (service, sql) => {
+      const { source } = this.#sources.find(({ services }) => services.includes(service)) ?? {}
+      if (source?.fatal !== null) return undefined
+      // `executeAs` resets this setting.
+      source.owner.query('set default_transaction_read_only = on')
+      return source.owner.executeAs(service, sql, [])
+    }
+    return Object.defineProperty(this.#combine('tables'), finalQueryKey, { value: query })
   }
 
   /** Reads all tables and returns them in display format. */

@@ -239,7 +239,7 @@ export class RunSession {
       if (component === null && services[name] === undefined) {
         throw new LabError(
           file,
-          `Service '${name}' has no source file. Create services/${name}.ts.`,
+          `Service '${name}' has no source file. Create services/${name}.ts, or run your own program in its place with --service ${name}=COMMAND.`,
         )
       }
       const isProgram = this.inputSettings.liveRecording?.program?.service === name

@@ -42,8 +42,12 @@ export function formatFaultDescription(fault: Fault): string {
       return t('faults.start', { another: formatNewInstance(fault), at: formatSeconds(fault.atMs) })
     case 'stop':
       return t('faults.stop', { target: fault.target, at: formatSeconds(fault.atMs) })
-    case 'pause':
-      return t('faults.pause', { target: fault.target, during: formatInterval(fault) })
+    case 'pause': {
+      const { target, after, fromMs, untilMs } = fault
+      if (after === undefined) return t('faults.pause', { target, during: formatInterval(fault) })
+      const duration = formatFaultDuration(untilMs - fromMs)
+      return t('faults.pauseAtPoint', { target, duration, ...after })
+    }
     case 'slow': {
       const { target, factor } = fault
       return t('faults.slow', { target, factor, during: formatInterval(fault) })

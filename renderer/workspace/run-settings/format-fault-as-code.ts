@@ -13,6 +13,7 @@ export function formatFaultAsCode(fault: Fault): string {
     case 'stop':
       return `stop(${quote(fault.target)}${formatOptions(fault, ['drainMs'])}).at(${formatNumber(fault.atMs)})`
     case 'pause':
+      if (fault.after !== undefined) return JSON.stringify(fault)
       return `pause(${quote(fault.target)})${formatInterval(fault)}`
     case 'slow':
       return `slow(${quote(fault.target)}, ${formatNumber(fault.factor)})${formatInterval(fault)}`

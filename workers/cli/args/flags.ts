@@ -35,6 +35,7 @@ export const runFlags: CliFlagTable = {
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
+const reportFlag = { value: 'FILE', help: 'Write a failure as Markdown for a bug report.' }
 const approveCodeFlag = { help: 'Run the code in a replay file without asking.' }
 
 /** The flags of each command, in the order of the usage text. */
@@ -49,11 +50,14 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     watch: { help: 'Print every event while the lab runs.' },
     csv: { value: 'DIR', help: 'Also write the metrics and tables as CSV files.' },
     save: { value: 'FILE', help: 'Also save the run as a replay file (.orrery).' },
+    report: reportFlag,
     ...failOnViolationFlags,
   },
   sweep: {
     ...runFlags,
     ...sweepFlags,
+    service: serviceFlag,
+    report: reportFlag,
     json: jsonFlag,
     ...failOnViolationFlags,
   },
@@ -174,6 +178,8 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
       help: {
         basic: "Use the SDK's call, handle, and db. This is the default.",
         http: 'Use Hono, fetch, pg, and an HTTP load.',
+        webhook: 'Test your own webhook receiver, in any language.',
+        job: 'Test your own scheduled job, in any language.',
       },
     },
     json: jsonFlag,

@@ -17,6 +17,7 @@ import { splitCliArguments } from './split-arguments.ts'
 import { parseStarterArgs } from './starter.ts'
 import { parseStepTarget } from './step.ts'
 import { parseSweepArgs } from './sweep.ts'
+import { parseTemplateArg } from './template.ts'
 import { parseTraceOutputArgs } from './trace.ts'
 import { parseIntegerFlag, UsageError } from './usage-error.ts'
 import { parseVerifyArgs } from './verify.ts'
@@ -60,10 +61,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     if (folder === '') throw new UsageError(`Missing folder. Use ${known} DIR.`)
     if (extra !== undefined)
       throw new UsageError(`Unexpected argument "${extra}". ${known} takes one folder.`)
-    const template = flagValues.get('template')?.[0]
-    if (template !== undefined && template !== 'basic' && template !== 'http')
-      throw new UsageError(`Unknown template "${template}". Use basic or http.`)
-    return { command: known, folder, json: has('json'), ...(template && { template }) }
+    return { command: known, folder, json: has('json'), ...parseTemplateArg(flagValues) }
   }
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const approval = has('approve-code') ? ({ approveCode: true } as const) : {}
@@ -134,6 +132,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   const query = known === 'sql' ? positionals.splice(1, 1)[0] : undefined
   const run = parseRunArgs(known, positionals, flagValues)
   if (known === 'sql') return { command: 'sql', run, ...parseSqlArgs(query, flagValues) }
+  const report = has('report') ? { report: flagValues.get('report')![0]! } : {}
   if (known === 'run') {
     if (has('json') && has('watch'))
       throw new UsageError('--json and --watch cannot be used together.')
@@ -148,6 +147,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
       ...strictness,
       ...(csv === undefined ? {} : { csv }),
       ...(save === undefined ? {} : { save }),
+      ...report,
       ...(exercise === undefined ? {} : { exercise }),
       ...(has('comparisons') ? { comparisons: true } : {}),
       ...parseServiceArg(flagValues, ['host', 'time-scale', 'comparisons']),
@@ -165,7 +165,9 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     return {
       command: 'sweep',
       run,
+      ...parseServiceArg(flagValues, ['host', 'bound', 'services', 'crashes', 'shard']),
       sweep: parseSweepArgs(flagValues),
+      ...report,
       ...strictness,
       json: has('json'),
     }

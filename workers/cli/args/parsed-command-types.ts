@@ -11,6 +11,7 @@ import type { MergeArgs } from './shard.ts'
 import type { StarterArgs } from './starter.ts'
 import type { StepTarget } from './step.ts'
 import type { SweepArgs } from './sweep.ts'
+import type { TemplateName } from './template.ts'
 import type { VerifyArgs } from './verify.ts'
 
 /** The arguments that select a run. The lab supplies defaults for omitted values. */
@@ -42,7 +43,7 @@ export type CliRequest =
       readonly command: 'new' | 'types'
       readonly folder: string
       readonly json: boolean
-      readonly template?: 'basic' | 'http'
+      readonly template?: TemplateName
     }
   | { readonly command: 'note'; readonly pair: string; readonly json: boolean }
   | { readonly command: 'note'; readonly subjects: readonly string[]; readonly json: boolean }
@@ -64,6 +65,8 @@ export type CliRequest =
       readonly csv?: string
       /** The file to which the run is saved as a replay. */
       readonly save?: string
+      /** The file to which a failure is written as Markdown. */
+      readonly report?: string
       /** An exercise whose check is also evaluated. */
       readonly exercise?: string
       /** Also evaluates the lab's comparisons, each with its own runs. */
@@ -92,6 +95,9 @@ export type CliRequest =
       readonly command: 'sweep'
       readonly run: RunArgs
       readonly sweep: SweepArgs
+      readonly service?: ServiceArg
+      /** The file to which a failure is written as Markdown. */
+      readonly report?: string
       /** Makes the exit code depend on the checks. */
       readonly failOnViolation?: true
       readonly json: boolean

@@ -34,6 +34,9 @@ const sweepModes: readonly SweepMode[] = [
   'comparisons',
 ]
 
+/** Each run of an outside program takes real time. */
+const programSeeds = 5
+
 const crashSets: readonly SweepCrashPointScope[] = ['all', 'calls']
 
 /** The flags of `sweep`, other than those that select the run. */
@@ -42,7 +45,8 @@ export const sweepFlags: CliFlagTable = {
     value: sweepModes.join('|'),
     help: {
       seeds: 'Vary only the seed (default).',
-      'crash-points': 'Crash every instance, database, and the broker.',
+      'crash-points':
+        'Crash every instance, database, and the broker. With --service, crash\nand pause the program. That is its default.',
       messages: 'Drop, duplicate, and delay each message.',
       orders: 'Vary the order in which messages are delivered.',
       mix: 'Inject random combinations of faults.',
@@ -57,7 +61,7 @@ export const sweepFlags: CliFlagTable = {
   },
   seeds: {
     value: 'N',
-    help: 'Use N seeds from --seed on (default: 200 in seeds mode, otherwise 1).',
+    help: 'Use N seeds from --seed on (default: 200 in seeds mode, 5 with\n--service, otherwise 1).',
   },
   bound: {
     value: 'N',
@@ -68,7 +72,10 @@ export const sweepFlags: CliFlagTable = {
     value: 'N',
     help: 'Run at most N schedules (default: 1,000 in messages, orders, and mix).',
   },
-  delay: { value: 'MS', help: 'Delay or hold back a message for this long (default: 250).' },
+  delay: {
+    value: 'MS',
+    help: 'Delay or hold back a message for this long (default: 250).\nWith --service, pause the program for this long (default: 3,000).',
+  },
   shard: shardFlag,
   output: {
     value: 'FILE',
@@ -88,13 +95,24 @@ const modesByFlag: Readonly<Record<string, readonly SweepMode[]>> = {
  * In `comparisons` mode, `checks.ts` defines the runs, and the user chooses only the seed and the
  * code.
  */
-const fixedInComparisons = ['scenario', 'set', 'fault', 'no-scenario-faults', 'max', 'output']
+const fixedInComparisons = [
+  'scenario',
+  'set',
+  'fault',
+  'no-scenario-faults',
+  'max',
+  'output',
+  'report',
+]
 
 /** Throws a {@link UsageError} for invalid or conflicting arguments. */
 export function parseSweepArgs(flagValues: CliFlagValues): SweepArgs {
+  const hasProgram = flagValues.has('service')
   const mode = parseMode(flagValues)
+  if (hasProgram && mode !== 'seeds' && mode !== 'crash-points')
+    throw new UsageError(`--service works with the modes seeds and crash-points, but not ${mode}.`)
   for (const [flag, modes] of Object.entries(modesByFlag)) {
-    if (flagValues.has(flag) && !modes.includes(mode)) {
+    if (flagValues.has(flag) && !modes.includes(mode) && !hasProgram) {
       throw new UsageError(
         `--${flag} cannot be used with --mode ${mode}. It applies to these modes: ${modes.join(', ')}.`,
       )
@@ -122,9 +140,11 @@ export function parseSweepArgs(flagValues: CliFlagValues): SweepArgs {
   if (services?.length === 0)
     throw new UsageError('--services requires at least one service name, as in --services a,b.')
   const crashes = parseCrashSet(flagValues)
+  const simulatedSeeds = mode === 'seeds' ? (max ?? 200) : 1
+  const defaultSeeds = hasProgram ? programSeeds : simulatedSeeds
   return {
     mode,
-    seeds: number('seeds', 1_000_000) ?? (mode === 'seeds' ? (max ?? 200) : 1),
+    seeds: number('seeds', hasProgram ? 1_000 : 1_000_000) ?? defaultSeeds,
     ...(bound === undefined ? {} : { bound }),
     ...(services === undefined ? {} : { services }),
     ...(crashes === undefined ? {} : { crashes }),
@@ -145,7 +165,7 @@ function parseCrashSet(flagValues: CliFlagValues): SweepCrashPointScope | undefi
 function parseMode(flagValues: CliFlagValues): SweepMode {
   const [written] = flagValues.get('mode') ?? []
   const isShort = flagValues.has('crash-points')
-  if (written === undefined) return isShort ? 'crash-points' : 'seeds'
+  if (written === undefined) return isShort || flagValues.has('service') ? 'crash-points' : 'seeds'
   const mode = sweepModes.find((candidate) => candidate === written)
   if (mode === undefined) {
     throw new UsageError(`Unknown mode "${written}": ${suggestAlternatives(written, sweepModes)}`)

@@ -2,22 +2,16 @@
 import { lstatSync, readFileSync } from 'node:fs'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
-import { readLabFiles } from '../../read-labs.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { declarationFiles, declarationsFolder, tsconfigText } from '../lab-folder/editor-types.ts'
 import { joinFolderPath, normalizeFolderArgument, statIfPresent } from '../lab-folder/paths.ts'
+import { readTemplate } from '../lab-folder/read-template.ts'
 import { writeFolderFiles } from '../lab-folder/write-files.ts'
-import { cliCommandPrefix } from '../program-name.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 
 type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>
-
-const libraryTypesAdvice = [
-  "For your editor, install the libraries' types in that folder. Runs do not need them:",
-  '  npm install --save-dev hono @types/pg',
-]
 
 /** Returns the exit code. If any of the files already exists, nothing is written. */
 export async function executeNewCommand(
@@ -25,9 +19,8 @@ export async function executeNewCommand(
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)
-  const isHttp = request.template === 'http'
-  const starter = readLabFiles(shippedLabs, isHttp ? '_starter-http' : '_starter').files
-  const files = { ...starter, 'tsconfig.json': tsconfigText, ...declarationFiles }
+  const template = readTemplate(shippedLabs, request.template ?? 'basic', quoteShellArg(folder))
+  const files = { ...template.files, 'tsconfig.json': tsconfigText, ...declarationFiles }
   if (statIfPresent(folder)?.isDirectory() === false)
     throw new UsageError(`${folder} is a file. Specify a folder for the new lab.`)
   const topLevelNames = new Set(Object.keys(files).map((name) => name.split('/')[0]!))
@@ -38,7 +31,6 @@ export async function executeNewCommand(
     )
   }
   const written = writeFolderFiles(folder, files, 'wx')
-  const argument = quoteShellArg(folder)
   await terminal.print(
     ...(request.json
       ? [stringifyLosslessJson({ folder, files: written })]
@@ -46,11 +38,7 @@ export async function executeNewCommand(
           `Created a lab in ${folder}:`,
           ...written.map((name) => `  ${name}`),
           '',
-          'Run it once:',
-          `  ${cliCommandPrefix} run ${argument}`,
-          'Search for a crash that makes a check fail:',
-          `  ${cliCommandPrefix} sweep ${argument} --crash-points`,
-          ...(isHttp ? libraryTypesAdvice : []),
+          ...template.advice,
         ]),
   )
   return 0

@@ -35,6 +35,7 @@ import {
   formatUntriggeredFaultsSection,
   formatWarningsSection,
 } from '../output/run-report.ts'
+import { describeCheckFailure, saveFailureReport } from '../output/save-failure-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
 import { formatCheckStory } from '../output/story-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
@@ -42,7 +43,11 @@ import type { Terminal } from '../output/terminal.ts'
 import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
 import { toExitReasons } from '../program/format-program-report.ts'
-import { formatProgramRun, runWithProgram } from '../program/run-with-program.ts'
+import {
+  describeProgramFailure,
+  formatProgramRun,
+  runWithProgram,
+} from '../program/run-with-program.ts'
 import {
   type CliCommandContext,
   type ResolvedCliRun,
@@ -56,21 +61,22 @@ export async function executeRunCommand(
   request: Extract<CliRequest, { command: 'run' }>,
 ): Promise<number> {
   const { terminal } = context
-  const { csv, save, exercise } = request
+  const { csv, save, report, exercise } = request
   if (csv !== undefined) ensureWritableFolder(csv)
   if (save !== undefined) assertWritableFile(save, '--save')
+  if (report !== undefined) assertWritableFile(report, '--report')
   const prepared = await resolveCliRun(context, request.run, exercise)
   // Only the table history contains values in the Postgres text format, which the CSV files use.
   // A replay also records that history.
   const planned = {
     ...prepared.spec,
-    ...((csv ?? save) === undefined ? {} : { history: true }),
+    ...((csv ?? save ?? report) === undefined ? {} : { history: true }),
     ...(exercise !== undefined && { exercise: requireExercise(prepared.description, exercise).id }),
   }
   const watcher = request.output === 'watch' ? new LiveTracePrinter(terminal) : null
   const isTextOutput = request.output !== 'json'
   if (isTextOutput) await terminal.print(formatRunTitle(terminal, prepared.title, planned))
-  const wantsTrace = isTextOutput || save !== undefined
+  const wantsTrace = isTextOutput || (save ?? report) !== undefined
   const show = (part: TraceReader): void => watcher?.show(part)
   const program = request.service && (await runWithProgram(context, planned, request.service, show))
   const { trace, done } = program ?? (await runWithProgress(context, planned, wantsTrace, show))
@@ -121,6 +127,13 @@ export async function executeRunCommand(
     const line = await saveReplayFile(context, save, { spec, trace, done })
     if (isTextOutput) await terminal.print(line)
     else terminal.printError(line)
+  }
+  if (report !== undefined) {
+    const { title } = prepared
+    const failure = program
+      ? describeProgramFailure(title, program)
+      : describeCheckFailure(title, { spec, trace, done }, done.result.checks.find(isCheckViolated))
+    terminal.printError(await saveFailureReport(report, failure))
   }
   const error = done.result.error ?? compared?.error ?? null
   if (error !== null) {

@@ -17,6 +17,7 @@ import { pluralize } from '../../../app/model/trace/text/format-value.ts'
 import { sweepAndShrink } from '../../../app/simulation/supervisor/sweep-and-shrink.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
+import { describeCheckFailure, saveFailureReport } from '../output/save-failure-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
 import { formatCheckStory } from '../output/story-report.ts'
 import { formatSweepCoverage } from '../output/sweep-coverage.ts'
@@ -27,6 +28,7 @@ import {
 } from '../output/sweep-report.ts'
 import { formatElapsedMs, formatSignificantDigits, groupDigits } from '../output/table.ts'
 import { assertWritableFile } from '../output/write-file.ts'
+import { executeProgramSweep } from '../program/sweep-program.ts'
 import {
   type CliCommandContext,
   type ResolvedCliRun,
@@ -43,8 +45,11 @@ export async function executeSweepCommand(
 ): Promise<number> {
   const { terminal } = context
   const { file } = request.sweep
+  const { report } = request
   if (file !== undefined) assertWritableFile(file)
+  if (report !== undefined) assertWritableFile(report, '--report')
   const prepared = await resolveCliRun(context, request.run)
+  if (request.service !== undefined) return executeProgramSweep(context, prepared, request)
   const spec = createSweepSpec(prepared, request)
   const { title } = prepared
   const { code } = request.run
@@ -69,7 +74,9 @@ export async function executeSweepCommand(
   const { shard } = spec
   const wantsStory = !request.json && !shard && result.error === null
   const failure =
-    wantsStory || file !== undefined ? await repeatSmallestFailure(context, spec, result) : null
+    wantsStory || (file ?? report) !== undefined
+      ? await repeatSmallestFailure(context, spec, result)
+      : null
   if (!request.json) {
     const story =
       wantsStory && failure
@@ -81,12 +88,12 @@ export async function executeSweepCommand(
     await terminal.print(...formatSweepFindings(terminal, spec, result, code), ...story, ...scope)
   } else if (shard) await terminal.print(serializeSweepShard(result, shard, { title, spec, code }))
   else await terminal.print(stringifyLosslessJson(result))
-  if (file !== undefined)
-    terminal.printError(
-      failure
-        ? await saveReplayFile(context, file, { ...failure.run, spec: failure.spec })
-        : `${file} was not written because no check failed.`,
-    )
+  const failed = failure ? { ...failure.run, spec: failure.spec } : undefined
+  if (file !== undefined) terminal.printError(await saveReplayFile(context, file, failed))
+  if (report !== undefined) {
+    const described = failed && describeCheckFailure(title, failed, failure!.check)
+    terminal.printError(await saveFailureReport(report, described))
+  }
   return reportSweepOutcome(terminal, spec, result, code, request)
 }
 

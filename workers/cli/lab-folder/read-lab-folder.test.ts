@@ -62,7 +62,6 @@ test.each([
   [['Lab.ts', 'services/api.ts'], /Lab.ts is not read .* Rename it to lab.ts/],
   [['lab.ts', 'check.ts', 'services/api.ts'], /Rename it to checks.ts/],
   [['lab.ts', 'checks.js', 'services/api.ts'], /Rename it to checks.ts/],
-  [['lab.ts', 'services/lib/retry.ts'], /has no services/],
   [['lab.ts/a.txt', 'services/api.ts'], /lab.ts because it is not a file/],
 ])('rejects a folder that contains only %j', (names, message) => {
   write(names)

@@ -7,6 +7,7 @@ import {
   expandSharedServiceFiles,
   isModuleFile,
   isServiceCode,
+  labSettingsFile,
   moduleNameRule,
   patternVariantId,
 } from '../../../app/model/lab/lab-files.ts'
@@ -83,13 +84,6 @@ function readLab(folder: string, warn: Warn): LabFiles {
   const inServices = selectCodeFiles(sources, read, manifest)
   const toFile = (path: string): string => path.slice('services/'.length)
   const services = [...inServices.keys()].map(toFile)
-  if (services.every(isModuleFile)) {
-    warnAboutIgnoredFiles(folder, sources, inServices, warn)
-    throw new UsageError(
-      `The lab in ${folder} has no services. Add a file such as ` +
-        `${joinFolderPath(folder, 'services/api.ts')} for each service that lab.ts declares.`,
-    )
-  }
   // A variant can replace a shared file, or the code of only one of its services.
   const replaceable = [
     ...services.flatMap((name) => expandSharedFileName(name, isModuleFile(name) ? {} : manifest)),
@@ -100,10 +94,15 @@ function readLab(folder: string, warn: Warn): LabFiles {
   sources.push(...variants.flatMap((variant) => listSourceFiles(folder, variant)))
   const code = selectCodeFiles(sources, read, manifest)
   warnAboutIgnoredFiles(folder, sources, code, warn)
+  // The project that contains the lab can have an unrelated file with this name.
+  const hasSettings =
+    entries.includes(labSettingsFile) &&
+    definitionFiles.some((name) => entries.includes(name) && read(name).includes(labSettingsFile))
   const names = [
     ...[...definitionFiles, ...lessonFiles].filter((name) => entries.includes(name)),
     ...(entries.includes('exercises.ts') ? listPatches(folder, patchFolder, warn) : []),
     ...listSystemFiles(folder),
+    ...(hasSettings ? [labSettingsFile] : []),
     ...code.keys(),
   ].sort()
   const files = Object.fromEntries(names.map((name) => [name, read(code.get(name) ?? name)]))

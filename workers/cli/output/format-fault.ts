@@ -12,7 +12,7 @@ export function formatFaultForTerminal(fault: Fault): string {
       if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${recovery}`
       if ('event' in when)
         return `${fault.target} crashes right after event ${when.event}${recovery}`
-      const point = 'point' in when ? `${when.point} ${when.nth}` : `SDK call ${when.call}`
+      const point = 'point' in when ? describePoint(when) : `SDK call ${when.call}`
       return `${fault.target} crashes ${when.side} ${point}${recovery}`
     }
     case 'restart':
@@ -22,7 +22,8 @@ export function formatFaultForTerminal(fault: Fault): string {
     case 'stop':
       return `${fault.target} is stopped at ${fault.atMs} ms${describeDrain(fault.drainMs)}`
     case 'pause':
-      return `${fault.target} is paused ${describeInterval(fault)}`
+      if (fault.after === undefined) return `${fault.target} is paused ${describeInterval(fault)}`
+      return `${fault.target} is paused for ${fault.untilMs - fault.fromMs} ms after ${describePoint(fault.after)}`
     case 'slow':
       return `${fault.target} is ${fault.factor} times slower ${describeInterval(fault)}`
     case 'skew':
@@ -53,6 +54,12 @@ export function formatFaultForTerminal(fault: Fault): string {
       // A lab is not type-checked when it runs, so it can contain a fault of an unknown kind.
       return JSON.stringify(fault satisfies never)
   }
+}
+
+/** A detail of several words follows the number, as in `query 2 (insert into orders)`. */
+function describePoint({ point, nth }: { point: string; nth: number }): string {
+  const [, kind, detail] = /^(\w+):(.* .*)$/.exec(point) ?? []
+  return detail === undefined ? `${point} ${nth}` : `${kind} ${nth} (${detail})`
 }
 
 /** Describes a new instance, such as `a new instance of shop v2 in eu`. */

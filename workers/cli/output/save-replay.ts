@@ -57,12 +57,13 @@ export function formatSavedReplay(
   return `${saved}\nreplay       ${formatReplayCommand(file, lab)}`
 }
 
-/** Saves a run as a replay file. Returns a status message. */
+/** Saves a run as a replay file, unless a sweep has found none. Returns a status message. */
 export async function saveReplayFile(
   context: CliCommandContext,
   file: string,
-  run: FinishedCliRun,
+  run: FinishedCliRun | undefined,
 ): Promise<string> {
+  if (run === undefined) return `${file} was not written because no check failed.`
   const written = await writeRunAsReplay(context, run)
   if (typeof written === 'string') return `${file} was not written: ${written}`
   const hasReplaced = await writeFileFromChunks(file, [written.text], privateFileMode)

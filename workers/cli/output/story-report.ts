@@ -17,17 +17,23 @@ export function formatStorySection(terminal: Terminal, story: Story): string[] {
   })
 }
 
-export function formatCheckStory(
-  terminal: Terminal,
+type CheckedRun = Pick<StoryRun, 'trace' | 'client' | 'ownFiles'> & { done: RunDoneReport }
+
+export function tellCheckStory(
   { lab, variant, code = {} }: RunSpec,
-  { done, ...run }: Pick<StoryRun, 'trace' | 'client' | 'ownFiles'> & { done: RunDoneReport },
-  check: CheckResult | undefined,
-): string[] {
-  if (check === undefined) return []
+  { done, ...run }: CheckedRun,
+  check: CheckResult,
+): Story {
   const files = resolveVariantFiles(lab.files, variant) ?? {}
   const { shapes, changes } = done
   const ownFiles = run.ownFiles ?? Object.keys(code).filter((file) => code[file] !== files[file])
   const readFile = (file: string) => code[file] ?? files[file]
-  const story = tellStory({ ...run, shapes, changes, ownFiles, readFile }, toStoryWitness(check))
-  return formatStorySection(terminal, story)
+  return tellStory({ ...run, shapes, changes, ownFiles, readFile }, toStoryWitness(check))
 }
+
+export const formatCheckStory = (
+  terminal: Terminal,
+  spec: RunSpec,
+  run: CheckedRun,
+  check: CheckResult | undefined,
+): string[] => (check ? formatStorySection(terminal, tellCheckStory(spec, run, check)) : [])

@@ -23,7 +23,7 @@ export interface GradedProgram {
 type Results = readonly (JudgedTrial | undefined)[]
 
 /** One failure decides. Otherwise, one withheld verdict does, and a pass needs every trial. */
-function findDecisiveIndex(results: Results): number {
+export function findDecisiveIndex(results: Results): number {
   const find = (result: ProgramVerdict['result']): number =>
     results.findIndex((it) => it?.verdict.result === result)
   return [find('failed'), find('withheld')].find((index) => index >= 0) ?? 0

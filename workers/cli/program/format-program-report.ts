@@ -71,7 +71,10 @@ export function formatResultLabel(terminal: Terminal, result: ProgramVerdict['re
 }
 
 /** Shows the lines up to the first crash or exit and a few after it, or else the last ones. */
-function formatOutput(terminal: Terminal, { output, verdict }: ProgramReport): string[] {
+export function formatProgramOutput(
+  terminal: Terminal,
+  { output, verdict }: Pick<ProgramReport, 'output' | 'verdict'>,
+): string[] {
   const endAt = verdict.result === 'failed' ? output.findIndex(({ kind }) => kind === 'end') : -1
   const from = endAt < 0 ? -maxOutputLines : Math.max(0, endAt - maxOutputLines / 2)
   const lines = output.slice(from).slice(0, maxOutputLines)
@@ -123,7 +126,7 @@ export function formatProgramReport(
     ...section('What was injected', conditions.join('\n')),
     ...section(heading, explainVerdict(verdict)),
     ...(story === null ? [] : formatStorySection(terminal, story)),
-    ...formatOutput(terminal, report),
+    ...formatProgramOutput(terminal, report),
     '',
   ]
 }

@@ -20,7 +20,7 @@ import {
 import { type JudgedTrial, ProgramJudge } from './program-judge.ts'
 import { repeatWithoutFaults } from './repeat-without-faults.ts'
 import { ResultFileWriter } from './result-file-writer.ts'
-import { runProgramTrials } from './run-program-trials.ts'
+import { runProgramTrials, timingCauses } from './run-program-trials.ts'
 
 export async function createExerciseJudge(
   context: CliCommandContext,
@@ -50,7 +50,12 @@ async function gradeProgram(
   const judge = await createExerciseJudge(context, subject, program)
   const { trials } = judge.plan
   for (const trial of trials) await judge.runReference(trial)
-  const job = runProgramTrials(judge, (result, index) => onResult(result, index, trials.length))
+  const job = runProgramTrials(judge, {
+    trials,
+    // A fault may have been aimed at a step that only the lab's solution has.
+    retriedCauses: [...timingCauses, 'fault'],
+    onResult: (result, index) => onResult(result, index, trials.length),
+  })
   context.setActiveJob({ id: 0, ...job })
   const { results: planned, isStopped } = await job.done
   if (isStopped) return null

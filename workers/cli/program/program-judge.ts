@@ -1,10 +1,11 @@
 /** Collects the facts about a program in one trial, and has them judged. */
 
 import { formatReplacementNotice } from '../../../app/analysis/inputs/credential-replacer.ts'
+import { getSimulatedServiceFile } from '../../../app/model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../app/model/protocol/program-types.ts'
-import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
+import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
 import { createRunView } from '../../../app/simulation/judging/checks/run-view.ts'
 import {
@@ -36,6 +37,18 @@ export interface JudgedTrial {
 
 export type TrialListeners = Pick<ProgramTrialOptions, 'onReady' | 'onOutput' | 'onTrace'>
 
+interface DeployedService {
+  readonly replicas: number
+  /** The name of its database, if it has one. */
+  readonly database: string | null
+}
+
+interface LabFacts {
+  readonly plan: ProgramPlan
+  readonly deployment: DeployedService
+  readonly referenceCode: RunSpec['code']
+}
+
 function collectRunFacts(trace: TraceReader, { result, faults = [] }: RunDoneReport): RunFacts {
   const { checks, idleFaults, error, virtualMs, knobs, scenario } = result
   const view = createRunView({ reader: trace, tables: {}, knobs, scenario, endMs: virtualMs })
@@ -43,9 +56,19 @@ function collectRunFacts(trace: TraceReader, { result, faults = [] }: RunDoneRep
   return { checks, idleFaults, error, virtualMs, requests }
 }
 
+/** A service that only a program implements needs no file. */
+function addMissingFile(lab: LabFiles, service: string): LabFiles {
+  const file = `services/${service}.ts`
+  const hasCode = [file, `services/${getSimulatedServiceFile(service)}`].some(
+    (it) => it in lab.files,
+  )
+  return hasCode || lab.folder === undefined ? lab : { ...lab, files: { ...lab.files, [file]: '' } }
+}
+
 export class ProgramJudge {
   readonly program: OutsideProgram
   readonly plan: ProgramPlan
+  readonly deployment: DeployedService
   readonly #context: CliCommandContext
   #base: RunSpec
   #referenceCode: RunSpec['code']
@@ -58,12 +81,13 @@ export class ProgramJudge {
     context: CliCommandContext,
     base: RunSpec,
     program: OutsideProgram,
-    { plan, referenceCode }: { plan: ProgramPlan; referenceCode: RunSpec['code'] },
+    { plan, deployment, referenceCode }: LabFacts,
   ) {
     this.#context = context
     this.#base = base
     this.program = program
     this.plan = plan
+    this.deployment = deployment
     this.#referenceCode = referenceCode
     this.#settings = readLabLiveSettings(context.folder, base.lab)
   }
@@ -71,9 +95,10 @@ export class ProgramJudge {
   /** `base` has the code of the other services. Throws a {@link UsageError} for a wrong service. */
   static async create(
     context: CliCommandContext,
-    base: RunSpec,
+    spec: RunSpec,
     program: OutsideProgram,
   ): Promise<ProgramJudge> {
+    const base = { ...spec, lab: addMissingFile(spec.lab, program.service) }
     const { lab, scenario, knobs, variant, exercise: id } = base
     const { service } = program
     if (process.platform === 'win32')
@@ -86,7 +111,11 @@ export class ProgramJudge {
     if (!names.includes(service))
       throw new UsageError(`Unknown service "${service}": ${suggestAlternatives(service, names)}`)
     const referenceCode = described.referenceCode ?? base.code
-    return new ProgramJudge(context, base, program, { plan: described.programPlan!, referenceCode })
+    const database = described.deployment!.databases.find((it) => it.services.includes(service))
+    const { replicas } = services[names.indexOf(service)]!
+    const deployment = { replicas, database: database?.name ?? null }
+    const facts = { plan: described.programPlan!, deployment, referenceCode }
+    return new ProgramJudge(context, base, program, facts)
   }
 
   #createSpec(trial: ProgramTrial): RunSpec {

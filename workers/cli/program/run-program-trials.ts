@@ -1,10 +1,11 @@
 /**
- * Runs the trials of an exercise concurrently. Most of a trial is waiting, and most of its work is
+ * Runs the trials of a program concurrently. Most of a trial is waiting, and most of its work is
  * starting, so the next trial starts when the program of the previous one is ready.
  */
 import os from 'node:os'
 import type { ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
+import type { WithheldVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
 
 export interface TrialResults {
@@ -16,10 +17,19 @@ export interface TrialResults {
 /** A trial needs a lab process and the program. */
 const bytesPerTrial = 800 << 20
 const trialsPerCore = 3
-/** These can be the effect of the other trials, or of a fault that was aimed at another design. */
-const retriedCauses = ['overload', 'latency', 'fault']
+/** These can be the effect of the other trials. */
+export const timingCauses: readonly WithheldVerdict['cause'][] = ['overload', 'latency']
 
-const countConcurrentTrials = (): number =>
+export interface TrialOptions {
+  readonly trials: readonly ProgramTrial[]
+  /** A trial without a verdict for one of these causes gets a second attempt. */
+  readonly retriedCauses: readonly WithheldVerdict['cause'][]
+  /** By default, the trials after a failure are not run. */
+  readonly continuesAfterFailure?: boolean
+  onResult?(result: JudgedTrial, index: number): void
+}
+
+export const countConcurrentTrials = (): number =>
   Math.max(
     1,
     Math.min(
@@ -48,9 +58,8 @@ const isFinal = ({ verdict }: JudgedTrial): boolean =>
 
 export function runProgramTrials(
   judge: ProgramJudge,
-  onResult: (result: JudgedTrial, index: number) => void,
+  { trials, retriedCauses, continuesAfterFailure, onResult }: TrialOptions,
 ): { stop(): void; done: Promise<TrialResults> } {
-  const { trials } = judge.plan
   const results: (JudgedTrial | undefined)[] = trials.map(() => undefined)
   const running = new Map<number, { stop(): void; finished: Promise<void> }>()
   /** The trials from this index on are not needed. */
@@ -72,8 +81,8 @@ export function runProgramTrials(
       running.delete(index)
       if (index >= endIndex) return
       results[index] = result
-      onResult(result, index)
-      if (isFinal(result)) endAt(index + 1)
+      onResult?.(result, index)
+      if (isFinal(result) && !continuesAfterFailure) endAt(index + 1)
     })
     running.set(index, { stop, finished })
     return { ready: Promise.race([ready, finished]), finished }

@@ -36,7 +36,7 @@ export interface OutsideProgram {
 export interface ProgramTrialOptions {
   readonly spec: RunSpec
   readonly program: OutsideProgram
-  readonly settings: Pick<LiveSettings, 'fixedDate' | 'programChecks'>
+  readonly settings: Pick<LiveSettings, 'fixedDate' | 'programChecks' | 'programConnectsFirst'>
   /** Whether any client calls the service. */
   readonly needsPort: boolean
   /** The names of the SDK calls that the service receives. */
@@ -59,6 +59,8 @@ export interface EndedProgramTrial {
   readonly timing: ProgramTiming | undefined
   readonly interruption: ProgramInterruption | undefined
 }
+
+type StartCommand = Extract<ProcessCommand, { kind: 'start' }>
 
 const maxOutputLines = 500
 /** A restart can fail because of a lock that the previous process held. */
@@ -83,6 +85,8 @@ class ProgramTrial {
   #timing: ProgramTiming | undefined
   #interruption: ProgramInterruption | undefined
   #hasBeenReady = false
+  /** The further instances wait until the first is ready, because its startup may create tables. */
+  readonly #waitingStarts: StartCommand[] = []
   #failedRestarts = 0
   #reportedLagMs = 0
 
@@ -96,6 +100,7 @@ class ProgramTrial {
       ...scope,
       program: { service: program.service, handlers: [...handlers] },
       hasFixedDate: settings.fixedDate,
+      connectsFirst: settings.programConnectsFirst,
     }
     // The watchdog also charges idle time, and the run has deadlines of its own.
     const limits = { ...spec.limits, cpuMs: Number.MAX_SAFE_INTEGER }
@@ -143,7 +148,11 @@ class ProgramTrial {
     else this.#instances.get(command.process)?.execute(command)
   }
 
-  #start(start: Extract<ProcessCommand, { kind: 'start' }>): void {
+  #start(start: StartCommand): void {
+    if (!this.#hasBeenReady && this.#instances.size > 0) {
+      this.#waitingStarts.push(start)
+      return
+    }
     if (this.#instances.size >= programLimits.processes) {
       const message = `The run needs more than ${programLimits.processes} processes of the program at once.`
       this.#interrupt({ kind: 'refused', message })
@@ -162,12 +171,17 @@ class ProgramTrial {
       onReady: () => {
         this.#hasBeenReady = true
         this.#failedRestarts = 0
+        this.#startWaiting()
         onReady?.()
       },
       onExit: (reason) => this.#handleExit(start.process, instance, reason),
       onStartTimeout: (port) => this.#interrupt({ kind: 'notReady', port, needsPort }),
     })
     this.#instances.set(start.process, instance)
+  }
+
+  #startWaiting(): void {
+    for (const start of this.#waitingStarts.splice(0)) this.#start(start)
   }
 
   /** A process may exit during an outage and rely on its restart, as a service of the lab can. */
@@ -180,9 +194,12 @@ class ProgramTrial {
   }
 
   #kill(id: number, reason?: string): void {
+    const waiting = this.#waitingStarts.findIndex(({ process }) => process === id)
+    if (waiting >= 0) this.#waitingStarts.splice(waiting, 1)
     const instance = this.#instances.get(id)
     if (instance === undefined) return
     this.#instances.delete(id)
+    this.#startWaiting()
     const atMs = this.#recording.endMs
     const printEnd = (): void => {
       if (reason) this.#print({ instance: instance.name, kind: 'end', text: reason }, atMs)
@@ -197,6 +214,7 @@ class ProgramTrial {
   }
 
   async finish(done: RunDoneReport): Promise<EndedProgramTrial> {
+    this.#waitingStarts.length = 0
     for (const id of this.#instances.keys()) this.#kill(id)
     await Promise.all(this.#killings)
     this.#temporaryFolder.remove()

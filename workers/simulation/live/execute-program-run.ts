@@ -25,7 +25,7 @@ const maxHoldMs = programLimits.startMs + 15_000
 async function advanceWithProgram(
   runner: SimulationRunner,
   session: RunSession,
-  hasFixedDate: boolean,
+  { hasFixedDate, connectsFirst }: { hasFixedDate?: boolean; connectsFirst?: boolean },
   ports: RealTimePorts,
 ): Promise<void> {
   const { sim } = session
@@ -57,6 +57,10 @@ async function advanceWithProgram(
     loop.add({ kind: 'date', epochMs })
   }
 
+  /** The scenario waits, because further requests could reach a real database. */
+  const awaitsConnection = (): boolean =>
+    Boolean(connectsFirst) && activity.hasAcceptedWithoutDatabase
+
   const isSettled = (): boolean =>
     Math.min(loop.readClock(), live.nextUs) >=
     Math.max(scenarioEndUs, activity.quietAtUs, laggedAtUs + programLimits.quietMs * 1000)
@@ -73,7 +77,7 @@ async function advanceWithProgram(
       }
     },
     beforeWait() {
-      const limitUs = activity.findHoldLimitUs(live.nextUs)
+      const limitUs = awaitsConnection() ? 0 : activity.findHoldLimitUs(live.nextUs)
       clock.rate = limitUs === null ? 1 : heldRate
       if (limitUs !== null && live.nextUs <= limitUs) clock.skipTo(live.nextUs)
       return 0
@@ -85,6 +89,7 @@ async function advanceWithProgram(
       if (clock.rate !== heldRate) heldSinceMs = performance.now()
       isStuck = performance.now() - heldSinceMs > maxHoldMs
       isStopped ||= activity.worksWithoutDatabase
+      isStopped ||= awaitsConnection() && performance.now() - heldSinceMs > programLimits.connectMs
       return isStuck || isStopped || isSettled() || loop.readClock() >= latestEndUs
     },
   })
@@ -101,7 +106,7 @@ export function executeProgramRun(
   { live: options, ...spec }: RunSpec,
   post: (message: SimulationThreadMessage) => void,
 ): Promise<void> {
-  const { hasFixedDate, program, ...scope } = options!
+  const { hasFixedDate, connectsFirst, program, ...scope } = options!
   const liveRecording: LiveRecording = {
     kind: 'live',
     program: program!,
@@ -113,7 +118,7 @@ export function executeProgramRun(
   }
   let progressDueMs = 0
   return executeSingleRun(runner, run, { ...spec, liveRecording }, post, (session) =>
-    advanceWithProgram(runner, session, hasFixedDate, {
+    advanceWithProgram(runner, session, options!, {
       report: (fields) => post({ type: 'report', report: { type: 'live', run, ...fields } }),
       reportProgress() {
         if (performance.now() < progressDueMs) return

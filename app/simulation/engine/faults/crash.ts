@@ -21,6 +21,7 @@ import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { type BrokerOutageContext, crashBroker, isBrokerTarget } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 import type { EffectWatcher } from './effect-watcher.ts'
+import type { PauseTriggers } from './pause-after-call.ts'
 
 /** The parts of a simulation that an instance crash affects. */
 export interface CrashFaultContext extends RpcContext, BrokerOutageContext {
@@ -58,6 +59,8 @@ export interface CrashPointSite {
   /** The call's position among the instance's SDK calls, starting at 1. */
   readonly call: number
   readonly sdkFunction: string
+  /** What distinguishes the call, such as its method. */
+  readonly detail: string
   readonly line: number
 }
 
@@ -66,6 +69,7 @@ export class SdkCallCrashTriggers {
   /** Records every SDK call when set, so that a search can group equivalent crash points. */
   sites: CrashPointSite[] | null = null
   watcher: EffectWatcher | null = null
+  pauses: PauseTriggers | null = null
   readonly #sim: CrashFaultContext
   readonly #waiting: PointFault[] = []
   /** The crash to apply after the current call. */
@@ -103,7 +107,8 @@ export class SdkCallCrashTriggers {
   ): 0 | 1 | 2 {
     const { replica } = instance
     replica.calls++
-    this.sites?.push({ replica, call: replica.calls, sdkFunction, line })
+    this.sites?.push({ replica, call: replica.calls, sdkFunction, detail, line })
+    this.pauses?.countCall(instance, sdkFunction, detail)
     if (this.watcher !== null && !isUncommitted) {
       const fault = this.watcher.observe(instance, sdkFunction, detail, line)
       if (fault === 'held') return 1
@@ -124,11 +129,11 @@ export class SdkCallCrashTriggers {
   }
 
   /** Whether the instance crashes before its next call of this function. */
-  isDueBefore({ replica }: ServiceInstance, sdkFunction: string): boolean {
+  isDueBefore({ replica }: ServiceInstance, sdkFunction: string, detail: string): boolean {
     return this.#waiting.some(
       ({ target, side, point, left }) =>
         side === 'before' &&
-        point === sdkFunction &&
+        (point === sdkFunction || point === `${sdkFunction}:${detail}`) &&
         left === 1 &&
         replicaMatchesTarget(replica, target),
     )

@@ -128,3 +128,27 @@ test('rejects a fault that targets an unknown service', async () => {
     "There is no service 'stroe' in this lab. Available services: store.",
   )
 })
+
+test('a pause after a crash point holds only the instance that reaches it', async () => {
+  const after = { point: 'call:save', nth: 2 }
+  const result = await runTestSimulation({
+    services: {
+      job: {
+        replicas: 2,
+        code: ({ handle, call }) => handle('run', () => call('store', 'save')),
+      },
+      store: ({ handle, log }) => handle('save', () => log('saved')),
+    },
+    loads: [constant({ to: 'job', method: 'run', rate: 100, count: 3 })],
+    faults: [{ kind: 'pause', target: 'job', fromMs: 0, untilMs: 25, after }],
+  })
+  expect(result.text('pause', 'unpause', 'log')).toMatchInlineSnapshot(`
+    "
+    10.000 ms  store    log      saved
+    20.000 ms  job#2    pause
+    20.000 ms  store    log      saved
+    30.000 ms  store    log      saved
+    45.000 ms  job#2    unpause
+    "
+  `)
+})

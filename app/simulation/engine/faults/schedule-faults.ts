@@ -29,6 +29,7 @@ import {
 } from './crash.ts'
 import type { EventCrashTriggers } from './crash-at-event.ts'
 import { applyDatabasePauseOrSlowdown, prepareDatabasePartition } from './database-outage.ts'
+import { PauseTriggers } from './pause-after-call.ts'
 
 /** The parts of a simulation that faults affect. */
 export interface FaultSchedulingContext extends CrashFaultContext {
@@ -80,8 +81,13 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
         schedule(fault.atMs, ScheduledActionCode.stop)
         break
       case 'pause':
-        schedule(fault.fromMs, ScheduledActionCode.pause)
-        schedule(fault.untilMs, ScheduledActionCode.unpause)
+        if (fault.after === undefined) {
+          schedule(fault.fromMs, ScheduledActionCode.pause)
+          schedule(fault.untilMs, ScheduledActionCode.unpause)
+        } else {
+          sim.crashPoints.pauses ??= new PauseTriggers(sim)
+          sim.crashPoints.pauses.add(fault)
+        }
         break
       case 'slow':
         schedule(fault.fromMs, ScheduledActionCode.slow)

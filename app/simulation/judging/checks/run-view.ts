@@ -14,6 +14,7 @@ import type {
 import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
 import { EventKind, eventKindNames, type MetricSeries } from '../../../model/trace/format.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
+import { type FinalQuery, finalQueryKey } from '../../engine/database-interface.ts'
 import type { ReadWatcher } from '../paths/read-watcher.ts'
 import { CallViewIndex } from './call-views.ts'
 import { type DataBeyondTruncatedTrace, mergeUntracedRequests } from './merge-untraced-requests.ts'
@@ -22,7 +23,10 @@ import { createMissingError } from './original-names.ts'
 import { listOutages, selectOutages } from './outages.ts'
 import { findStateChangeRows, reconstructInstanceState } from './state-view.ts'
 
-type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
+interface Tables {
+  readonly [service: string]: Readonly<Record<string, readonly unknown[]>> | undefined
+  readonly [finalQueryKey]?: FinalQuery
+}
 
 /**
  * This is a class because V8 retains an object literal with its own getter, and the whole run that
@@ -217,6 +221,14 @@ export function createRunView(input: RunViewInput): Run {
           ? `Service '${service}' has no table '${table}'. Available tables: ${known}.`
           : `Each instance of '${service}' has its own tables. Use run.table('${instanceName}', '${table}')`,
       )
+    },
+    query: <Row>(service: string, sql: string) => {
+      const outcome = tables[finalQueryKey]?.(service, sql)
+      if (outcome === undefined)
+        throw createMissingError(`Service '${service}' has no database in the simulation.`)
+      if (outcome.error !== null)
+        throw createMissingError(`the query \`${sql}\` failed: ${outcome.error.message}`)
+      return outcome.rows as readonly Row[]
     },
     percentile,
     mean: (values) =>

@@ -127,6 +127,12 @@ function findObstacle(facts: TrialFacts): WithheldVerdict | undefined {
   if (interrupted !== undefined) return interrupted
   if (run.program === undefined || run.timing === undefined || run.error !== null)
     return withhold('run', 'The run did not finish.', run.error?.message ?? 'Run it again.')
+  if (run.program.ignoresDatabase && run.program.rejection !== undefined)
+    return withhold(
+      'start',
+      `The program responded with ${run.program.rejection}, and it did not connect to Orrery's database.`,
+      'Make sure that it accepts this request, and that no file, such as .env, overrides DATABASE_URL.',
+    )
   if (run.program.ignoresDatabase)
     return withhold(
       'start',
@@ -248,7 +254,9 @@ function findGap(facts: TrialFacts): WithheldVerdict | undefined {
     return withhold(
       'check',
       `The requirement "${unevaluated.name}" could not be evaluated: ${unevaluated.witness?.because}.`,
-      'Keep the tables, the routes, and the messages that the task describes.',
+      plan.ownCheck === undefined
+        ? 'Correct the check or its query, or give your program the tables that it reads.'
+        : 'Keep the tables, the routes, and the messages that the task describes.',
     )
   const own = plan.checks.find(({ id }) => id === plan.ownCheck)
   const needsOwn = trial.isDeclared && (own?.scenarios?.includes(trial.scenario) ?? Boolean(own))

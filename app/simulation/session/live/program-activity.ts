@@ -2,6 +2,7 @@
 import { type ProgramResult, programLimits } from '../../../model/protocol/program-types.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { ProgramStepNames } from './program-step-names.ts'
 
 /** A server that is up answers within this time. */
 const promptAnswerUs = 20_000
@@ -16,6 +17,7 @@ interface Wait {
 export class ProgramActivity {
   /** Whether any process has received a request or a message. */
   hasReceivedWork = false
+  readonly stepNames = new ProgramStepNames()
   readonly #sim: Simulation
   readonly #instances: ServiceInstance[] = []
   readonly #waits = new Map<object, Wait>()
@@ -27,6 +29,8 @@ export class ProgramActivity {
   #refusedFeature: string | undefined
   #hasConnectedToDatabase = false
   #answerCount = 0
+  #hasAcceptedWork = false
+  #lastRejection: string | undefined
   #workCount = 0
   #progressUs = 0
 
@@ -53,8 +57,10 @@ export class ProgramActivity {
   }
 
   /** The program has responded to a request, or has settled a message. */
-  noteAnswer(): void {
+  noteAnswer(rejection?: string): void {
     this.#answerCount++
+    if (rejection === undefined) this.#hasAcceptedWork = true
+    this.#lastRejection = rejection
     this.noteWork()
   }
 
@@ -69,6 +75,11 @@ export class ProgramActivity {
   /** Whether the run must stop, because its traffic may be going into a real database. */
   get worksWithoutDatabase(): boolean {
     return this.#ignoresDatabase && this.#answerCount >= programLimits.answersWithoutDatabase
+  }
+
+  /** Whether the program has reported a success that cannot be in its database yet. */
+  get hasAcceptedWithoutDatabase(): boolean {
+    return this.#ignoresDatabase && this.#hasAcceptedWork
   }
 
   noteReceivedWork(): void {
@@ -118,6 +129,7 @@ export class ProgramActivity {
 
   /** The time from which the program counts as finished, unless it does more. */
   get quietAtUs(): number {
+    if (this.#listRunning().some(({ paused }) => paused)) return Number.POSITIVE_INFINITY
     const isReconnecting = this.#listRunning().some((it) => this.#hasLostConnection(it))
     const { quietMs, reconnectMs } = programLimits
     return this.#progressUs + 1000 * (isReconnecting ? reconnectMs : quietMs)
@@ -145,15 +157,16 @@ export class ProgramActivity {
     const refusedFeature = this.#refusedFeature
     const replicas = new Set(this.#instances.map(({ replica }) => replica))
     const crashPointCounts: Record<string, number> = {}
-    for (const { replica, sdkFunction } of this.#sim.crashPoints.sites ?? [])
-      if (replicas.has(replica))
-        crashPointCounts[sdkFunction] = (crashPointCounts[sdkFunction] ?? 0) + 1
+    for (const { replica, sdkFunction, detail } of this.#sim.crashPoints.sites ?? [])
+      for (const point of replicas.has(replica) ? [sdkFunction, `${sdkFunction}:${detail}`] : [])
+        crashPointCounts[point] = (crashPointCounts[point] ?? 0) + 1
     return {
       workCount: this.#workCount,
       abandonedRequests: this.#abandonedRequests,
       hasStalledCaller: this.#stalledRequests.size > 0,
       crashPointCounts,
       ...(refusedFeature !== undefined && { refusedFeature }),
+      ...(!this.#hasAcceptedWork && this.#lastRejection && { rejection: this.#lastRejection }),
       ...(this.#ignoresDatabase && { ignoresDatabase: true }),
     }
   }

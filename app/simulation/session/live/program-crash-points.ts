@@ -9,6 +9,7 @@ import type { Simulation } from '../../engine/simulation.ts'
 import type { CrashPointSelector } from '../../platform/modules/pg/driver-session.ts'
 import { tokenizeSqlStatements } from '../../postgres/sql/tokenizer.ts'
 import type { ProgramProcess } from './program-service.ts'
+import { describeWrite, type Write } from './program-step-names.ts'
 
 /**
  * Before a crash, a commit waits this long. A program that does not wait for its commit has then
@@ -32,19 +33,28 @@ export function createProgramCrashPoints(
   { instance, activity }: ProgramProcess,
 ): CrashPointSelector {
   let hasChangedRows = false
+  /** The writes of the open transaction, including those that have changed no row. */
+  let writes: Write[] = []
+  let describe = (): string => ''
   let hasHeld = false
   return {
     select(control, sql, isInTransaction) {
       if (control === 'begin') hasChangedRows = false
+      if (!isInTransaction) writes = []
+      describe = () =>
+        control === 'commit'
+          ? activity.stepNames.nameTransaction(writes)
+          : activity.stepNames.nameStatement(describeWrite(sql))
       if (!instance.ready) return []
       if (control === 'commit') return hasChangedRows ? ['commit'] : []
       // Before the first request or message, a write is usually a poll that finds nothing.
       if (control !== 'none' || !activity.hasReceivedWork || !isWrite(sql)) return []
       return isInTransaction ? ['query'] : ['query', 'commit']
     },
+    describe: () => describe(),
     hold(points, retry) {
       if (hasHeld || !points.includes('commit')) return false
-      if (!sim.crashPoints.isDueBefore(instance, 'commit')) return false
+      if (!sim.crashPoints.isDueBefore(instance, 'commit', describe())) return false
       hasHeld = true
       const { callback } = ScheduledActionCode
       sim.scheduler.add(
@@ -59,7 +69,9 @@ export function createProgramCrashPoints(
       return true
     },
     onResult(sql, tag) {
-      if (tag.endsWith(' 0') || !isWrite(sql)) return
+      if (!isWrite(sql)) return
+      writes.push(describeWrite(sql))
+      if (tag.endsWith(' 0')) return
       hasChangedRows = true
       activity.noteWork()
     },

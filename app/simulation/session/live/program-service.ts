@@ -45,6 +45,8 @@ interface OpenRequest {
   readonly span: number
   readonly request: number
   readonly signature: string
+  /** The method and the route, such as `POST /orders`. */
+  readonly route: string
   /** Is null if the client is known to have stopped waiting, as for a delayed request. */
   awaitedCall: RpcCall | null
   readonly upload: StreamedRequestBody | undefined
@@ -100,8 +102,10 @@ export class ProgramService {
       if (!instance.alive) {
         this.#running.delete(process)
         commands.push({ kind: 'kill', process: id })
-      } else if (instance.paused !== isPaused)
+      } else if (instance.paused !== isPaused) {
         commands.push({ kind: isPaused ? 'resume' : 'pause', process: id })
+        this.activity.noteProgress()
+      }
     }
     return commands
   }
@@ -188,7 +192,11 @@ export class ProgramService {
     this.#commands.push({ kind: 'request', process: process.id, call, message: copy })
     const signature = JSON.stringify([message.method, message.path, message.body])
     const awaitedCall = findAwaitedCall(process.instance, span)
-    const open = { caller, span, request, signature, awaitedCall, upload }
+    const route = getRouteNamer(process.instance.service).getName(
+      message.method,
+      message.path.split('?')[0]!,
+    )
+    const open = { caller, span, request, signature, route, awaitedCall, upload }
     return new Promise((respond) => {
       process.requests.set(call, { ...open, respond })
       upload?.accept(findHttpCall(process.instance, caller)!)
@@ -279,7 +287,10 @@ export class ProgramService {
       open.reply?.abandon()
       return
     }
-    this.activity.noteAnswer()
+    const { status = 200 } = response
+    const isAccepted = status < 300
+    this.activity.noteAnswer(isAccepted ? undefined : `${status} to ${open.route}`)
+    if (isAccepted && !this.#passResponsePoint(instance, open.route)) return
     const head = { protocol: httpProtocol, ...response } as HttpResponseMessage
     if (!isStreamed) {
       requests.delete(call)
@@ -290,6 +301,17 @@ export class ProgramService {
     // A service that leaves a stream has not timed out, whereas a load waits for its end.
     if (open.reply.hasSentHead && open.awaitedCall?.from) open.awaitedCall = null
     if (open.reply.isTooLate) this.#hangUp(process, call)
+  }
+
+  /** A success acknowledges its request. Returns false if the instance crashes first. */
+  #passResponsePoint(instance: ServiceInstance, route: string): boolean {
+    const { crashPoints, scheduler, now, span, request } = this.#sim
+    const side = crashPoints.countCall(instance, 'response', route, 0)
+    // The response is sent later in this event.
+    const crash = (): void => crashPoints.crashAfterCall(instance)
+    if (side === 2)
+      scheduler.add(now, ScheduledActionCode.callback, null, crash, null, span, request)
+    return side !== 1
   }
 
   #continueReply({ instance, requests }: StandIn, input: Input<'chunk' | 'end'>): void {

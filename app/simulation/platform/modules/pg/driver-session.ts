@@ -51,6 +51,8 @@ type StepCallback = (error: DatabaseErrorFields | null, result: DriverResult) =>
 export interface CrashPointSelector {
   /** Returns the names of the points that a request passes, such as `query` and `commit`. */
   select(control: StatementRequest['control'], sql: string, isInTransaction: boolean): string[]
+  /** Returns what distinguishes the request that was last selected. The default is its SQL. */
+  describe?(): string
   /** Returns true if it delays a request that passes these points. It then calls `retry` later. */
   hold?(points: readonly string[], retry: () => void): boolean
   /** Receives the command tag of each statement that succeeds. */
@@ -365,8 +367,8 @@ export class DriverSession {
       }
       if (this.#crashPoints.hold?.(points, retry)) return
       for (const name of points) {
-        crashSide =
-          sim.crashPoints.countCall(instance, name, isStatement ? sql : '', line) || crashSide
+        const detail = this.#crashPoints.describe?.() ?? (isStatement ? sql : '')
+        crashSide = sim.crashPoints.countCall(instance, name, detail, line) || crashSide
         if (crashSide === 1) return
       }
     }

@@ -1,0 +1,66 @@
+import { always, eventually, type Run, type Witness } from 'orrery'
+import settings from './settings.json'
+
+const expected = settings.effectsPerRun
+
+/** Returns the rows of the query, and the runs that have succeeded with their own rows. */
+function readEffects(run: Run) {
+  const rows = run.query('job', settings.effectsQuery).map((row) => Object.values(row))
+  const succeeded = run.requests().filter(({ failed }) => !failed)
+  const runs = succeeded.map(({ result: { id } }) => {
+    return { id: id as string, effects: rows.filter(([first]) => String(first) === id) }
+  })
+  return { rows, runs }
+}
+
+/** Returns the events of a write to the table of the effects that a run has repeated. */
+function findRepeatedWrite(run: Run, id: string): number[] {
+  const [, table = ''] = /\bfrom\s+"?(\w+)/i.exec(settings.effectsQuery) ?? []
+  const byText = Map.groupBy(run.events('query'), (it) => JSON.stringify([it.name, it.payload]))
+  const repeated = [...byText].find(
+    ([text, { length }]) =>
+      length > 1 && /insert/i.test(text) && text.includes(table) && text.includes(id),
+  )
+  return repeated?.[1].map(({ event }) => event) ?? []
+}
+
+function findRepeatedEffects(run: Run): Witness[] {
+  return readEffects(run).runs.flatMap(({ id, effects }) => {
+    // Rows that consist of the ID are all equal.
+    const texts = effects.filter(({ length }) => length > 1).map((row) => row.join(', '))
+    const repeated = texts.find((text, index) => texts.indexOf(text) < index)
+    if (repeated === undefined && effects.length <= expected) return []
+    const example = repeated === undefined ? '' : `, and (${repeated}) occurs more than once`
+    const because = `the run ${id} has ${effects.length} effects instead of ${expected}${example}`
+    return { subject: id, because, related: findRepeatedWrite(run, id) }
+  })
+}
+
+function findFailedRuns(run: Run): Witness[] {
+  const abandoned = run.requests().filter(({ outcome }) => outcome === 'failed')
+  if (abandoned.length === 0 && run.requests().some(({ outcome }) => outcome === 'pending'))
+    throw new Error('The scheduler had not finished. Give the job less work')
+  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error! }))
+}
+
+function findUnfinishedRuns(run: Run): Witness[] {
+  const { rows, runs } = readEffects(run)
+  const hasNoEffects = runs.every(({ effects }) => effects.length === 0)
+  const found = rows.length === 0 ? 'no rows' : `only other IDs, such as ${rows[0]![0]}`
+  return runs
+    .filter(({ effects }) => effects.length < expected)
+    .map(({ id, effects }) => ({
+      subject: id,
+      because: hasNoEffects
+        ? `${runs.length} runs reported a success, such as ${id}, but effectsQuery found ${found}. The query in settings.json may be wrong`
+        : `the run ${id} reported a success, but it has only ${effects.length} of ${expected} effects`,
+    }))
+}
+
+export default [
+  always('no work is done twice', findRepeatedEffects, { id: 'no-repeated-effect' }),
+  eventually('every run reports a success', findFailedRuns, { id: 'runs-succeed' }),
+  eventually('every successful run does all of its work', findUnfinishedRuns, {
+    id: 'no-missing-effect',
+  }),
+]

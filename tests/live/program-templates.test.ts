@@ -1,0 +1,148 @@
+/** The templates `webhook` and `job` test a program with only a few settings. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { describe, expect, test } from 'vitest'
+import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
+import { runOrreryCli, runOrreryCliIn, spawnOrreryCli } from '../support/build.ts'
+import { createTestFolder } from '../support/temporary-files.ts'
+import { canRunPrograms, programsFolder, runProgram, selectProgram } from './run-program.ts'
+
+const slow = { tags: ['slow'] }
+
+async function createLab(template: string, changes: object = {}): Promise<string> {
+  const lab = path.join(createTestFolder('orrery-template-test-'), 'lab')
+  expect((await runOrreryCli('new', lab, '--template', template)).code).toBe(0)
+  const file = path.join(lab, 'settings.json')
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }))
+  return lab
+}
+
+const receiver = (design: string) => selectProgram('receiver', design)
+const sweep = runProgram<ProgramSweepReport>
+
+describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
+  test.for([
+    [{ route: '/webhook' }, /"route" in settings.json must be a method and a path/],
+    [{ effectQuery: 'select 1' }, /unknown setting "effectQuery"/],
+    [{ payload: { id: 'evt_1' } }, /must contain \{id\}/],
+  ] as const)('rejects %j', async ([changes, message]) => {
+    const { code, error } = await runOrreryCli('run', await createLab('webhook', changes))
+    expect([code, error]).toEqual([1, expect.stringMatching(message)])
+  })
+
+  test('names the line of invalid JSON, and the option that the lab needs', async () => {
+    const lab = await createLab('job')
+    expect((await runOrreryCli('run', lab)).error).toContain('--service job=COMMAND')
+    writeFileSync(path.join(lab, 'settings.json'), '{\n"route": "POST /run",\n}')
+    expect((await runOrreryCli('run', lab)).error).toMatch(
+      /settings.json is not valid JSON at line 3/,
+    )
+  })
+
+  test.for([
+    [{ effectsQuery: 'select event_id from credit' }, 'withheld', /"credit" does not exist/],
+    [{ effectsQuery: 'delete from credits returning *' }, 'withheld', /read-only/],
+    [{ effectsQuery: 'select id from accounts' }, 'failed', /such as acct_.* may be wrong/],
+    [{ effectsQuery: 'select * from credits where false' }, 'failed', /no rows.* may be wrong/],
+    [{ route: 'POST /hook' }, 'failed', /POST \/hook got the status 404/],
+    // The trace also has a table with this name.
+    [{ effectsQuery: 'select id from public.events;', versionsQuery: null }, 'passed', /./],
+    [{ id: '{number}' }, 'passed', /./],
+  ] as const)('with %j, the result is %s', slow, async ([changes, result, text], context) => {
+    const lab = await createLab('webhook', changes)
+    const { verdict } = await runProgram(context, receiver('correct'), 'run', lab)
+    expect([verdict.result, JSON.stringify(verdict).replaceAll('\\', '')]).toEqual([
+      result,
+      expect.stringMatching(text),
+    ])
+  })
+})
+
+describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => {
+  test('sends one delivery to a program that uses another database', async (context) => {
+    const lab = await createLab('webhook')
+    const report = await sweep(context, receiver('other-database'), 'sweep', lab)
+    expect(report.verdict).toMatchObject({ result: 'withheld', reason: /did not connect/ })
+    expect(report.runs).toHaveLength(1)
+    expect(report.output.filter(({ text }) => text.startsWith('received'))).toHaveLength(1)
+  })
+
+  test('accepts a program that connects after its first response', slow, async (context) => {
+    const lab = await createLab('webhook')
+    const { verdict } = await runProgram(context, receiver('connect-late'), 'run', lab)
+    expect(verdict.result).toBe('passed')
+  })
+
+  test('passes a correct program after a crash around each step', slow, async (context) => {
+    const report = await sweep(context, receiver('correct'), 'sweep', await createLab('webhook'))
+    expect(report.verdict.result).toBe('passed')
+    const passed = report.runs.filter(({ result }) => result === 'passed')
+    expect(new Set(passed.map(({ seed }) => seed)).size).toBe(5)
+    const faults = passed.flatMap(({ faults }) => faults)
+    const crashes = faults.flatMap((it) => ('when' in it && 'point' in it.when ? it.when : []))
+    for (const side of ['before', 'after'])
+      expect(
+        crashes.filter((it) => it.side === side && it.nth === 1).map((it) => it.point),
+      ).toEqual([
+        'query:insert into events',
+        'query:insert into credits',
+        'query:insert into accounts',
+        'commit:transaction on events, credits, accounts',
+        'response:POST /webhook',
+      ])
+    expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(['overlap', 'crash', 'pause']))
+  })
+
+  test.for([
+    ['check-first', 'no-repeated-effect', false],
+    ['last-arrival-wins', 'latest-version', false],
+    ['claim-alone', 'no-lost-event', true],
+    ['respond-first', 'no-lost-event', true],
+  ] as const)('finds the bug of %s', slow, async ([design, checkId, needsCrash], context) => {
+    const report = await sweep(context, receiver(design), 'sweep', await createLab('webhook'))
+    expect(report.verdict).toMatchObject({ result: 'failed', failure: { checkId } })
+    const { faults } = report.runs[report.decisiveRun]!
+    expect(faults.some(({ kind }) => kind === 'crash')).toBe(needsCrash)
+    expect(report.repetitions).not.toBeNull()
+  })
+
+  test(
+    'finds a lease that expires during a pause, and saves the failure',
+    slow,
+    async (context) => {
+      const lab = await createLab('job')
+      const folder = path.dirname(lab)
+      const files = ['-o', path.join(folder, 'bug.orrery'), '--report', path.join(folder, 'bug.md')]
+      const report = await sweep(context, selectProgram('job'), 'sweep', lab, '--seeds=1', ...files)
+      const because = expect.stringContaining('has 6 effects instead of 3')
+      expect(report.verdict).toMatchObject({ result: 'failed', failure: { because } })
+      const after = { point: 'commit:insert into runs' }
+      expect(report.runs[report.decisiveRun]!.faults).toMatchObject([{ kind: 'pause', after }])
+      const markdown = readFileSync(path.join(folder, 'bug.md'), 'utf8')
+      expect(markdown).toMatch(/Not met: No work is done twice.*is paused for 3000 ms.*## History/s)
+      expect(markdown).not.toContain('job.mjs')
+
+      rmSync(lab, { recursive: true })
+      const { out } = await runOrreryCliIn(folder, 'replay', 'bug.orrery', '--approve-code')
+      expect(out).toMatch(/identical.*has 6 effects instead of 3.*History of 2026-01-01/s)
+    },
+  )
+
+  test('stops at Ctrl-C, and says what it has not tried', slow, async () => {
+    const service = `receiver='${process.execPath}' '${programsFolder}/receiver.mjs'`
+    const child = spawnOrreryCli('sweep', await createLab('webhook'), '--service', service)
+    let out = ''
+    child.stdout.on('data', (text) => (out += text))
+    child.stderr.on('data', (text) => /Run 2 of/.test(text) && child.kill('SIGINT'))
+    expect(await new Promise((resolve) => child.on('close', resolve))).toBe(1)
+    expect(out).toMatch(/Not tried\s+- \d+ of \d+ runs, because the sweep was stopped.*no verdict/s)
+  })
+})
+
+test('run --report writes a failure of simulated code', async () => {
+  const file = path.join(createTestFolder('orrery-template-test-'), 'bug.md')
+  await runOrreryCli('run', 'transactional-outbox', '--report', file)
+  expect(() => readFileSync(file)).toThrow()
+  await runOrreryCli('run', 'transactional-outbox', '--variant', 'naive', '--report', file)
+  expect(readFileSync(file, 'utf8')).toMatch(/^# A failure in .*Not met: .*Injected: .*## History/s)
+}, 120_000)

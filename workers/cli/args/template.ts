@@ -1,0 +1,15 @@
+import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
+import { type CliFlagValues, UsageError } from './usage-error.ts'
+
+const templateNames = ['basic', 'http', 'webhook', 'job'] as const
+export type TemplateName = (typeof templateNames)[number]
+
+export function parseTemplateArg(flagValues: CliFlagValues): { template?: TemplateName } {
+  const written = flagValues.get('template')?.[0]
+  if (written === undefined) return {}
+  const template = templateNames.find((name) => name === written)
+  if (template !== undefined) return { template }
+  throw new UsageError(
+    `Unknown template "${written}": ${suggestAlternatives(written, templateNames)}`,
+  )
+}

@@ -1,0 +1,57 @@
+/** Assembles the files of a new lab, and the advice that follows their list. */
+import { readFileSync } from 'node:fs'
+import { getResourcePath } from '../../content-paths.ts'
+import { findOrreryCommand } from '../../orrery-command.ts'
+import { readLabFiles, readTextFolder } from '../../read-labs.ts'
+import type { TemplateName } from '../args/template.ts'
+import { cliCommandPrefix } from '../program-name.ts'
+
+export interface Template {
+  readonly files: Readonly<Record<string, string>>
+  readonly advice: readonly string[]
+}
+
+/** The Python programs use the same helpers as the starters. */
+const starterFiles = {
+  '.gitignore': 'project/gitignore',
+  'database.py': 'project/database.py',
+  'requirements.txt': 'project/requirements.txt',
+  'server.py': 'server/server.py',
+}
+
+const libraryTypesAdvice = [
+  "For your editor, install the libraries' types in that folder. Runs do not need them:",
+  '  npm install --save-dev hono @types/pg',
+]
+
+function readProgramTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
+  const read = (file: string): string =>
+    readFileSync(getResourcePath(labsFolder, 'starters', 'languages', 'python', file), 'utf8')
+  const helpers = Object.entries(starterFiles).map(([file, source]) => [file, read(source)])
+  const own = readTextFolder(getResourcePath(labsFolder, 'templates', name))
+  const readme = own['README.md']!.replace(/^orrery /gm, () => `${findOrreryCommand()} `)
+  const [, commands] = /```sh\n(.*?)\n```/s.exec(readme)!
+  return {
+    files: { ...own, ...Object.fromEntries(helpers), 'README.md': readme },
+    advice: [
+      'Find the first bug of the flawed program:',
+      ...[`cd ${folder}`, ...commands!.split('\n')].map((command) => `  ${command}`),
+      'README.md explains how to test your own.',
+    ],
+  }
+}
+
+/** `folder` is quoted for a shell. */
+export function readTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
+  if (name === 'webhook' || name === 'job') return readProgramTemplate(labsFolder, name, folder)
+  return {
+    files: readLabFiles(labsFolder, name === 'http' ? '_starter-http' : '_starter').files,
+    advice: [
+      'Run it once:',
+      `  ${cliCommandPrefix} run ${folder}`,
+      'Search for a crash that makes a check fail:',
+      `  ${cliCommandPrefix} sweep ${folder} --crash-points`,
+      ...(name === 'http' ? libraryTypesAdvice : []),
+    ],
+  }
+}

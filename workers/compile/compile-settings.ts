@@ -1,0 +1,13 @@
+/** Compiles a lab's JSON settings into a module whose default export is their value. */
+import { parseJsonFile } from '../../app/analysis/formats/json-mistakes.ts'
+import type { CompileResult } from '../../app/model/protocol/compiled-module.ts'
+import { compileLab } from '../compile.ts'
+
+export function compileSettings(file: string, text: string): CompileResult {
+  try {
+    parseJsonFile(file, text)
+  } catch (error) {
+    return { ok: false, problem: { code: 'syntax', message: (error as Error).message, file } }
+  }
+  return compileLab(file, `export default JSON.parse(${JSON.stringify(text)})`)
+}
