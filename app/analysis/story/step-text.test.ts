@@ -45,3 +45,12 @@ test('a failed gRPC call shows its own status', () => {
   const row = writer.row('reply', { lane: 'bank', name, value, payload })
   expect(formatResponse(writer.reader(), row)).toMatch(/^NOT_FOUND/)
 })
+
+test('a body keeps every digit of a large integer', () => {
+  const writer = new TestTraceWriter()
+  const body = '{"id":9007199254740993}'
+  const payload = { protocol: httpProtocol, status: 200, headers: {}, body }
+  const value = writer.row('send', { lane: 'app', peer: 'bank', name: 'POST /payments' })
+  const row = writer.row('reply', { lane: 'bank', name: 'POST /payments', value, payload })
+  expect(formatResponse(writer.reader(), row)).toBe('200 · id: 9007199254740993n')
+})
