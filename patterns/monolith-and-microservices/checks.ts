@@ -21,6 +21,7 @@ export const requestRules: RequestRules = {
   },
   review: { isValid: ({ body }) => typeof body.text === 'string' },
   submit: { isValid: ({ body }) => teams.includes(body.team) },
+  verify: { isValid: ({ body }) => ['v1', 'v2', 'v3'].includes(body.version) },
 }
 
 export const formatMs = (ms: number) => `${Math.round(ms * 10) / 10} ms`
@@ -220,6 +221,47 @@ function findMissingFix(run: Run): Witness | undefined {
   return { event: search.lastEvent, because, subject: 'towel' }
 }
 
+/** Lists the contract tests, each with the calls that it made to the warehouse. */
+export function listContractTests(run: Run) {
+  const callsByRequest = groupByRequest(run.calls('warehouse'))
+  return run.requests('verify').map((test) => {
+    const calls = callsByRequest.get(test.request) ?? []
+    const shipment = calls.findLast(({ method }) => method === 'ship')
+    // This is what `orders.ts` needs, whatever its contract says.
+    const isCompatible = typeof shipment?.result?.shipmentId === 'string'
+    return { test, calls, shipment, isCompatible }
+  })
+}
+
+function findApprovedBreaks(run: Run): Witness[] {
+  return listContractTests(run)
+    .filter(({ test, isCompatible }) => test.result?.canRelease && !isCompatible)
+    .map(({ test }) => ({
+      event: test.endEvent,
+      because: `The warehouse ${test.payload.version} passed, although no response had a \`shipmentId\` of type string. Expected it to fail.`,
+    }))
+}
+
+function findRejectedCompatibleVersions(run: Run): Witness[] {
+  return listContractTests(run)
+    .filter(({ test, calls, isCompatible }) => {
+      return isCompatible && !calls.some(({ failed }) => failed) && !test.result?.canRelease
+    })
+    .map(({ test }) => ({
+      event: test.lastEvent,
+      because: `The warehouse ${test.payload.version} did not pass, although it returns what the order service reads. Expected it to pass.`,
+    }))
+}
+
+function findNamedBreaks(run: Run): Witness[] {
+  return run.requests('verify').flatMap(({ payload, result, endEvent }) => {
+    const [failure, ...others] = result?.failures ?? []
+    if (failure?.consumer !== 'orders' || failure.field !== 'ship.shipmentId') return []
+    const because = `The warehouse ${payload.version} fails only on \`shipmentId\`, which the order service reads.`
+    return others.length === 0 ? { event: endEvent, because } : []
+  })
+}
+
 export default [
   always('Search and checkout survive failures of other features', findUnrelatedFailures, {
     id: 'fault-isolation',
@@ -236,7 +278,7 @@ export default [
   always('P95 checkout latency is at most 100 ms', findSlowCheckouts, {
     id: 'checkout-latency',
     role: 'performance',
-    when: (run) => !hasFaultInFeature(run, 'checkout'),
+    when: (run) => run.scenario !== 'contracts' && !hasFaultInFeature(run, 'checkout'),
   }),
   sometimes(
     'A review occupies a core for more than 3 s',
@@ -260,6 +302,23 @@ export default [
     role: 'demonstration',
     scenarios: ['partial-failure'],
     never: 'No checkout failed after its card was charged',
+  }),
+  always('No version that breaks the order service passes its contract', findApprovedBreaks, {
+    id: 'breaking-change-caught',
+    role: 'invariant',
+    scenarios: ['contracts'],
+  }),
+  always('Each compatible version passes the contract test', findRejectedCompatibleVersions, {
+    id: 'compatible-change-passes',
+    role: 'demonstration',
+    scenarios: ['contracts'],
+  }),
+  sometimes('A failed contract test names the consumer and the field', findNamedBreaks, {
+    id: 'broken-field-named',
+    role: 'demonstration',
+    scenarios: ['contracts'],
+    when: (run) => listContractTests(run).some(({ isCompatible }) => !isCompatible),
+    never: 'No contract test named only the order service and shipmentId',
   }),
 
   compare('Slow reviews fail other features in the monolith but not in the microservices', {

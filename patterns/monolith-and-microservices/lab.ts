@@ -1,4 +1,4 @@
-import { type Chance, constant, crash, type Knobs, lab, poisson, scenario } from 'orrery'
+import { type Chance, constant, crash, type Knobs, lab, poisson, scenario, start } from 'orrery'
 
 const client = { to: 'shop', timeoutMs: 1_500 }
 
@@ -70,6 +70,8 @@ export default lab({
     // The method `stars` exists only in an exercise.
     reviews: { cpuMs: { stars: 1 } },
     deployer: {},
+    // Only the scenario with the contract tests starts the pipeline.
+    pipeline: { replicas: 0 },
   },
   links: [{ from: '*', to: '*', latencyMs: [0.8, 1.2] }],
   knobs: {
@@ -195,6 +197,24 @@ export default lab({
         }),
       ],
       variant: 'naive',
+    }),
+    contracts: scenario({
+      title: 'Contract tests before a release',
+      about:
+        'In a test environment without customers, versions 2 and 3 of the warehouse are tested against the contract of the order service. Watch which fields decide the result.',
+      endMs: 2_000,
+      load: (_knobs, chance) => [
+        constant({
+          from: 'teams',
+          to: 'pipeline',
+          method: 'verify',
+          rate: 1.25,
+          count: 2,
+          startMs: chance.integer(50, 150),
+          payload: (n) => ({ version: `v${n + 1}` }),
+        }),
+      ],
+      faults: [start('pipeline').at(0)],
     }),
   },
   charts: [

@@ -3,13 +3,16 @@ import type {
   ReplicaRequest,
   ReplicaRow,
   ReplicasData,
+  SpanPart,
+  SpansData,
+  SpanTrace,
   TierGroup,
   TierPool,
   TiersData,
   ViewRun,
   ViewSpec,
 } from 'orrery'
-import { getService, hasFoundTowel, listFailedPurchases } from './checks.ts'
+import { getService, hasFoundTowel, listContractTests, listFailedPurchases } from './checks.ts'
 import { teams } from './lab.ts'
 
 const features: TierGroup[] = [
@@ -153,6 +156,84 @@ function describeReleases(run: ViewRun): ReplicasData {
   }
 }
 
+type ContractFailure = { consumer: string; field: string; expected: string; actual: string }
+
+/** Shows the fields that `ship` returned, and then those that the contract test reported. */
+function listFieldCards(test: CallView, shipment: CallView | undefined): SpanPart[] {
+  const returned = Object.entries(shipment?.result ?? {}).map(
+    ([key, value]): SpanPart => ({
+      event: shipment!.endEvent,
+      key,
+      value: typeof value,
+      note: 'returned by ship',
+      state: 'done',
+    }),
+  )
+  const failures: ContractFailure[] = test.result?.failures ?? []
+  const reported = failures.map(
+    ({ consumer, field, expected, actual }): SpanPart => ({
+      event: test.endEvent,
+      key: field.replace(/^ship\./, ''),
+      value: expected === 'a response' ? 'failed' : actual,
+      note: `${consumer} needs it`,
+      state: 'failed',
+    }),
+  )
+  return [...returned, ...reported]
+}
+
+function describeVerdict({ result }: CallView): string {
+  const failure: ContractFailure | undefined = result?.failures?.[0]
+  if (result?.canRelease) return 'This version satisfies the contract.'
+  if (failure === undefined) return 'The contract test did not finish.'
+  return `The contract of ${failure.consumer} fails on ${failure.field}.`
+}
+
+function describeContractTests(run: ViewRun): SpansData {
+  const toSpan = ({ event, endEvent, failed }: CallView, lane: number) => ({
+    event,
+    endEvent: endEvent < 0 ? undefined : endEvent,
+    lane,
+    outcome: failed ? ('failed' as const) : undefined,
+  })
+  const traces = listContractTests(run).map(({ test, calls, shipment }): SpanTrace => {
+    const { event, endEvent } = toSpan(test, 0)
+    const hasPassed = test.result?.canRelease === true
+    const verdict = hasPassed ? 'passed' : 'failed'
+    const ends = endEvent === undefined ? [] : [endEvent]
+    return {
+      event,
+      endEvent,
+      title: `Warehouse ${test.payload?.version}`,
+      scaleMs: 10,
+      isFeatured: !hasPassed,
+      spans: [
+        { ...toSpan(test, 0), role: 'client', label: 'running', result: verdict },
+        ...calls.map((call) => ({
+          ...toSpan(call, call.method === 'ship' ? 2 : 1),
+          parentLane: 0,
+        })),
+      ],
+      parts: [
+        { event, key: 'Contract test', value: '…', state: 'pending' },
+        ...listFieldCards(test, shipment),
+        ...ends.map((event) => ({
+          event,
+          key: 'Contract test',
+          value: verdict,
+          state: hasPassed ? ('done' as const) : ('failed' as const),
+        })),
+      ],
+      statuses: [
+        { event, text: 'The test sends the contract’s requests to this version.' },
+        ...ends.map((event) => ({ event, text: describeVerdict(test), isFailure: !hasPassed })),
+      ],
+    }
+  })
+  const calls = ['reserve', 'ship'].map((name) => ({ name, detail: 'test to warehouse' }))
+  return { lanes: [{ name: 'Contract test' }, ...calls], traces }
+}
+
 export default [
   {
     kind: 'replicas',
@@ -256,5 +337,12 @@ export default [
         },
       ],
     },
+  },
+  {
+    kind: 'spans',
+    title: 'Contract test',
+    scenarios: ['contracts'],
+    variants: { pattern: 'Microservices' },
+    data: describeContractTests,
   },
 ] satisfies ViewSpec[]

@@ -20,6 +20,7 @@ const hasMovieFields = ({ body }: SentRequest): boolean =>
   isBetween(body.year, 1000, 9999)
 
 const checkoutRoute = 'POST /checkout'
+export const paymentRoute = 'POST /v1/payments'
 export const transferRoute = 'POST /bank.Bank/Transfer'
 
 export const requestRules: RequestRules = {
@@ -138,6 +139,50 @@ function findWrongRevenue(run: Run): Witness[] {
     })
 }
 
+// ---- The gateway ----
+
+const listInvoicePayments = (run: Run) =>
+  run.requests().filter(({ from, method }) => from === 'apps' && method === paymentRoute)
+
+/** Reads the digits from the text, because parsing the JSON could round them. */
+export const readInvoiceId = ({ http }: CallView) =>
+  /"invoiceId":\s*"?(\d+)/.exec(http!.request.body)?.[1]
+
+export function findWrongInvoices(run: Run): Witness[] {
+  const transfers = readTransfers(run)
+  return listInvoicePayments(run).flatMap((call) => {
+    if (!isSuccess(call)) return []
+    const [id, { from }] = [readInvoiceId(call), call.http!.request.json ?? {}]
+    const confirmed = call.http!.response?.json?.invoiceId
+    const isBooked = transfers.has(`invoice-${id}`)
+    if (isBooked && confirmed === id) return []
+    const because = isBooked
+      ? `The response has the invoice ID ${JSON.stringify(confirmed)}; expected the string "${id}".`
+      : `The gateway confirmed that account ${from} paid invoice ${confirmed}; expected invoice ${id}.`
+    return { event: call.endEvent, because }
+  })
+}
+
+/** A gateway can reject the ID that is a number, or it can read all of its digits. */
+const gatewayOutcomes = [
+  { request: 'a valid payment', statuses: [200] },
+  { request: 'an unknown invoice', statuses: [404] },
+  { request: 'malformed JSON', statuses: [400] },
+  { request: 'a call that missed its deadline', statuses: [504] },
+  { request: 'an ID that is a JSON number', statuses: [200, 400] },
+]
+
+function findWrongStatuses(run: Run): Witness[] {
+  return listInvoicePayments(run).flatMap(({ http, lastEvent }, index) => {
+    const { request, statuses } = gatewayOutcomes[index]!
+    if (statuses.includes(http!.status!)) return []
+    return {
+      event: lastEvent,
+      because: `The gateway returned ${http!.status ?? 'nothing in time'} for ${request}; expected ${statuses.join(' or ')}.`,
+    }
+  })
+}
+
 // ---- Movies ----
 
 type Fields = { title: string; year: number; genre: string }
@@ -165,7 +210,9 @@ const readMovies = (run: Run) =>
   )
 
 export const listHttpRequests = (run: Run) =>
-  run.requests().filter(({ http, service }) => http && service !== 'shop' && service !== 'bank')
+  run
+    .requests()
+    .filter(({ http, service }) => http && !['shop', 'bank', 'gateway'].includes(service))
 /** The expected results are known only for the scenario's own requests. */
 const listScriptedRequests = (run: Run) =>
   listHttpRequests(run).filter((call) => !isFromLearner(call))
@@ -368,6 +415,16 @@ export default [
     id: 'revenue-complete',
     role: 'invariant',
     scenarios: ['revenue'],
+  }),
+  always('Each payment that the gateway confirms is for the requested invoice', findWrongInvoices, {
+    id: 'requested-invoice-paid',
+    role: 'invariant',
+    scenarios: ['translation'],
+  }),
+  always('The gateway translates each outcome to its HTTP status', findWrongStatuses, {
+    id: 'statuses-translated',
+    role: 'demonstration',
+    scenarios: ['translation'],
   }),
   always('Each HTTP response has the correct status and representation', findWrongResponses, {
     id: 'changed-reads',

@@ -29,7 +29,7 @@ function findWrongNotes(run: Run): Witness[] {
 const skipScenarios = (ids: string[], reason: string) =>
   Object.fromEntries(ids.map((id) => [id, reason]))
 const rpcOnly = skipScenarios(
-  ['release', 'new-field', 'unanswered-calls', 'revenue'],
+  ['release', 'new-field', 'unanswered-calls', 'revenue', 'translation'],
   'The edge receives no requests.',
 )
 
@@ -96,6 +96,7 @@ export default [
     scenario: 'unanswered-calls',
     variant: 'pattern',
     editable: ['shop.ts'],
+    skip: { scenarios: { translation: 'The shop receives no requests.' } },
     trials: [{ faults: [crash('bank').at(2_900, { restartAfterMs: 1_000 })] }],
     check: always('Each checkout is paid once and confirmed by the bank', findUnsafePayments, {
       id: 'paid-once',
@@ -184,7 +185,7 @@ export default [
     skip: {
       scenarios: {
         ...skipScenarios(
-          ['resources', 'replay', 'lost-responses', 'old-client'],
+          ['resources', 'replay', 'lost-responses', 'old-client', 'translation'],
           'Neither the shop nor version 2 of the bank receives requests.',
         ),
         revenue: 'No order has a note, and version 2 of the bank is not deployed.',

@@ -64,6 +64,17 @@ const deployV2 = (atMs: number) => [
   stop('bank#1', { drainMs: 300 }).at(atMs),
 ]
 
+// ---- Clients of the gateway ----
+
+/** The bodies are text, because a JavaScript number cannot hold these IDs. */
+const invoicePayments = [
+  '{"invoiceId": "9007199254740995", "from": 2}',
+  '{"invoiceId": "42", "from": 3}',
+  '{"invoiceId": "9007199254740996", "from":',
+  '{"invoiceId": "9007199254740997", "from": 5}',
+  '{"invoiceId": 9007199254740993, "from": 6}',
+]
+
 // ---- REST clients ----
 // Movies 1 to 40 exist at the start, and the first nine have a review.
 
@@ -107,6 +118,7 @@ export default lab({
     bank: { database: true, cpuMs: { '*': 1 } },
     edge: {},
     catalog: { database: true, cpuMs: { '*': 1 } },
+    gateway: {},
   },
   env: {
     PORT: '3000',
@@ -117,6 +129,7 @@ export default lab({
   stepOver: ['lib/query.ts', 'lib/rpc-server.ts'],
   links: [
     { from: 'shop', to: 'bank', latencyMs: [2, 4] },
+    { from: 'gateway', to: 'bank', latencyMs: [2, 4] },
     { from: 'edge', to: 'catalog', latencyMs: [4, 8] },
   ],
   knobs: {
@@ -251,6 +264,29 @@ export default lab({
           http: {},
         }),
       ],
+    }),
+    translation: scenario({
+      title: 'JSON requests to an RPC service',
+      about:
+        'Apps pay five invoices through a gateway that translates JSON to RPC. Compare each request with the call that the bank receives, and each result with the HTTP status.',
+      variant: 'unchecked-numbers',
+      endMs: 2_400,
+      load: (_knobs, chance) => [
+        constant({
+          from: 'apps',
+          to: 'gateway',
+          method: 'POST /v1/payments',
+          rate: 2.5,
+          count: invoicePayments.length,
+          startMs: chance.integer(30, 60),
+          timeoutMs: 600,
+          http: (n) => ({
+            headers: { 'content-type': 'application/json' },
+            body: invoicePayments[n - 1],
+          }),
+        }),
+      ],
+      faults: [drop('bank', 'gateway', 3)],
     }),
   },
   charts: [{ title: 'Cache hits and misses', unit: '1/s', series: ['edge.hits', 'edge.misses'] }],

@@ -12,12 +12,15 @@ import type {
   ViewSpec,
 } from 'orrery'
 import {
+  findWrongInvoices,
   findWrongResponses,
   findWrongTransfers,
   isSuccess,
   listAttempts,
   listHttpRequests,
   listPayments,
+  paymentRoute,
+  readInvoiceId,
   readTransfers,
   transferRoute,
 } from './checks.ts'
@@ -392,6 +395,80 @@ function describeStream(run: ViewRun): SpansData {
   return { lanes, traces }
 }
 
+/** Follows the ID of an invoice from the JSON request to the bank, and the result back. */
+function describeTranslations(run: ViewRun): SpansData {
+  const wrongEvents = new Set(findWrongInvoices(run).map(({ event }) => event))
+  const requests = run.requests().filter(({ method }) => method === paymentRoute)
+  const traces = requests.map((call, index): SpanTrace => {
+    const { event, request, http } = call
+    const rpcs = run.calls('bank').filter((it) => it.request === request)
+    const ends = call.endEvent < 0 ? [] : [call.endEvent]
+    const id = readInvoiceId(call)
+    const abbreviate = (digits = 'unknown') => digits.replace(/^\d{5,}(\d{6})$/, '…$1')
+    const type = typeof http!.request.json?.invoiceId
+    const status = String(http!.status ?? call.outcome)
+    const { code, invoiceId } = http!.response?.json ?? {}
+    const isWrong = wrongEvents.has(call.endEvent)
+    const result = isSuccess(call)
+      ? `confirms invoice ${invoiceId}`
+      : rpcs.length === 0
+        ? `returns ${status} without calling the bank`
+        : `translates ${describeStatus(rpcs.at(-1)!)} to ${status}`
+    return {
+      event,
+      endEvent: getEnd(call),
+      title: `Request ${index + 1}`,
+      scaleMs: 20,
+      isFeatured: type === 'number',
+      spans: [
+        { ...describeCall(call, 0), role: 'client', label: 'waiting' },
+        ...rpcs.map((it) => describeRpc(it, 1)),
+      ],
+      parts: [
+        {
+          event,
+          key: 'ID in JSON',
+          value: abbreviate(id),
+          note: http!.request.json ? `as a ${type}` : 'malformed body',
+          state: 'done',
+        },
+        { event, key: 'ID in the RPC', value: 'no call', state: 'pending' },
+        ...rpcs.map(({ event, http }) => {
+          const value = http?.protobuf?.sent.find(({ number }) => number === 1)?.value
+          const sent = value === undefined ? undefined : String(value)
+          return {
+            event,
+            key: 'ID in the RPC',
+            value: abbreviate(sent),
+            state: sent && id && sent !== id ? ('failed' as const) : ('done' as const),
+          }
+        }),
+        { event, key: 'HTTP status', value: '…', state: 'pending' },
+        ...ends.map((event) => ({
+          event,
+          key: 'HTTP status',
+          value: status,
+          note: code,
+          state: call.failed || isWrong ? ('failed' as const) : ('done' as const),
+        })),
+      ],
+      statuses: [
+        { event, text: 'The gateway receives a JSON request.' },
+        ...ends.map((event) => ({
+          event,
+          text: `The gateway ${result}.`,
+          isFailure: call.failed || isWrong,
+        })),
+      ],
+    }
+  })
+  const lanes = [
+    { name: 'JSON', detail: 'app to gateway' },
+    { name: 'RPC', detail: 'gateway to bank' },
+  ]
+  return { lanes, traces }
+}
+
 function describeRelease(run: ViewRun, change: string, result: string) {
   const { event } = run.events('drain')[0]!
   const next = describeTransfers(run).fields!.messages.find((it) => it.event > event)
@@ -460,5 +537,12 @@ export default [
     scenarios: ['revenue'],
     variants: { pattern: 'Server stream' },
     data: describeStream,
+  },
+  {
+    kind: 'spans',
+    title: 'Gateway',
+    scenarios: ['translation'],
+    variants: { 'unchecked-numbers': 'Any number', pattern: 'Only exact numbers' },
+    data: describeTranslations,
   },
 ] satisfies ViewSpec[]

@@ -4,6 +4,8 @@
  */
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { Code } from '@connectrpc/connect'
+import { codeToHttpStatus, codeToString } from '@connectrpc/connect/protocol-connect'
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Fault, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
@@ -599,5 +601,109 @@ describe('RPC and REST', () => {
       }),
     )
     expect((await runLab('rpc-and-rest', { inputs })).statuses).toEqual([201, 400, 413])
+  })
+})
+
+describe('the gateway of rpc-and-rest', () => {
+  const pay = (body: string, index = 0): UserInput => ({
+    kind: 'send',
+    atMs: 100 + 400 * index,
+    to: 'gateway',
+    method: 'POST /v1/payments',
+    headers: { 'content-type': 'application/json' },
+    body,
+  })
+  const payment = '{"invoiceId": "9007199254740993", "from": 2}'
+
+  test('keeps every digit of an ID, and pays an invoice once', async () => {
+    const largest = '{"invoiceId": "9223372036854775807", "from": 2}'
+    const bodies = [payment, payment, payment.replace('2}', '3}'), largest]
+    const { responses, statuses, observed } = await runLab('rpc-and-rest', {
+      inputs: bodies.map(pay),
+      observe: `run.table('bank', 'transfers').map(({ id }) => id)`,
+    })
+    expect(statuses).toEqual([200, 200, 409, 404])
+    expect(responses[0]!.body).toBe('{"invoiceId":"9007199254740993","cents":800}')
+    expect(JSON.parse(responses[2]!.body).code).toBe('already_exists')
+    expect(observed).toEqual(['invoice-9007199254740993'])
+  })
+
+  test('rejects a body that it cannot translate exactly, and does not call the bank', async () => {
+    const ids = ['9007199254740993', '-9007199254740993', '9.007199254740993e15', '1.5', 'true']
+    const quotedIds = ['9223372036854775808', '9007199254740993.5', '9.007199254740993e15', 'x']
+    const bodies = [
+      ...[...ids, ...quotedIds.map((id) => `"${id}"`)].map((id) => `{"invoiceId":${id},"from":2}`),
+      ...['', '{', 'null', '[]', '{"form": 2}', '{"from": -1}', '{"from": 2, "from": 3}'],
+    ]
+    const { statuses, observed } = await runLab('rpc-and-rest', {
+      inputs: [...bodies, ' '.repeat(20_000)].map((body) => pay(body)),
+      observe: `run.calls('bank').length`,
+    })
+    expect(statuses).toEqual([...bodies.map(() => 400), 413])
+    expect(observed).toBe(0)
+  })
+
+  test('sends its deadline, and hides the text of a server error', async () => {
+    const { responses, observed } = await runLab('rpc-and-rest', {
+      inputs: [payment, payment].map(pay),
+      faults: [{ kind: 'drop', from: 'bank', to: 'gateway', nth: 1 }, crash('bank', 450, 500)],
+      observe: `[
+        run.calls('bank')[0].http.request.headers['connect-timeout-ms'],
+        run.table('bank', 'transfers').length,
+      ]`,
+    })
+    const message = 'The outcome of the call is unknown.'
+    expect(responses.map(({ status, body }) => [status, JSON.parse(body)])).toEqual([
+      [504, { code: 'deadline_exceeded', message }],
+      [503, { code: 'unavailable', message }],
+    ])
+    expect(observed).toEqual(['300', 1])
+  })
+
+  test('maps every status code as the Connect library does', async () => {
+    const codes = Object.values(Code).filter((code) => typeof code === 'number')
+    const start = 'const { rows } ='
+    const { responses } = await runLab('rpc-and-rest', {
+      inputs: codes.map((code) => pay(`{"from": ${code}}`)),
+      edits: [
+        ['services/lib/invoice-service.ts', start, `throw new ConnectError('No.', from)\n${start}`],
+      ],
+    })
+    expect(responses.map(({ status, body }) => [status, JSON.parse(body).code])).toEqual(
+      codes.map((code) => [codeToHttpStatus(code), codeToString(code)]),
+    )
+  })
+})
+
+describe('the contract test of monolith-and-microservices', () => {
+  async function listFailures(example: string, result: string): Promise<string[]> {
+    const { responses } = await runLab('monolith-and-microservices', {
+      inputs: [
+        { kind: 'send', atMs: 100, to: 'pipeline', method: 'verify', body: '{"version":"v3"}' },
+      ],
+      faults: [{ kind: 'start', service: 'pipeline', atMs: 0 }],
+      edits: [
+        ['services/contracts/orders.ts', `{ shipmentId: 'shipment-1' }`, example],
+        ['services/warehouse@v3.ts', 'return { parcelId }', result],
+      ],
+    })
+    const { canRelease, failures } = JSON.parse(responses[0]!.body)
+    expect(canRelease).toBe(failures.length === 0)
+    return failures.map((failure: object) => Object.values(failure).join(', '))
+  }
+
+  test.each([
+    ['return { id: "b", parcels: [{ kg: 2, extra: 1 }], extra: 1 }', []],
+    ['return { parcels: [{ kg: 2 }] }', ['orders, ship.id, string, missing']],
+    ['return { id: null, parcels: [{ kg: 2 }] }', ['orders, ship.id, string, null']],
+    ['return { id: "b", parcels: [] }', ['orders, ship.parcels, array, empty array']],
+    [
+      'return { id: 1, parcels: [{ kg: 2 }, { kg: "2" }] }',
+      ['orders, ship.id, string, number', 'orders, ship.parcels[1].kg, number, string'],
+    ],
+    ['return', [expect.stringMatching(/^orders, ship, object, /)]],
+    ['throw new Error("No carrier")', [expect.stringMatching(/^orders, ship, .*No carrier/)]],
+  ])('judges a provider that runs `%s`', async (result, failures) => {
+    expect(await listFailures('{ id: "a", parcels: [{ kg: 1 }] }', result)).toEqual(failures)
   })
 })

@@ -34,8 +34,8 @@ test('has valid folders, lessons, cards, and reading order', () => {
 const maxLinesOfSystems: Readonly<Record<string, number>> = {
   'reference-shop': 1_250,
   observability: 680,
-  // This lab compares two separate systems of about 215 lines each.
-  'rpc-and-rest': 430,
+  // This lab compares two separate systems of about 215 lines each, and adds a gateway to one.
+  'rpc-and-rest': 550,
 }
 
 test.each(selectedLabIds)('%s: the code has a readable length', (id) => {

@@ -155,6 +155,13 @@ describe.skipIf(!canRun)('an exported project', () => {
     },
   )
 
+  test('rpc-and-rest translates JSON to RPC', async () => {
+    const { project } = await prepare('rpc-and-rest', { scenario: 'translation' })
+    await project.start(project.instances)
+    const request = project.listRequests().find((it) => it.includes('9007199254740995'))!
+    expect(await project.send(request)).toContain('{"invoiceId":"9007199254740995","cents":600}')
+  })
+
   test.skipIf(!grpcurlFolder)('rpc-and-rest serves gRPC to grpcurl', async () => {
     const env = { PATH: `${grpcurlFolder}:${toolsFolder}/bin:/usr/bin:/bin` }
     const { project } = await prepare('rpc-and-rest', { scenario: 'revenue' }, env)

@@ -200,6 +200,17 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'running-microservices/teams-and-contracts': [
     wrong('keeps only the old name', '{ trackingId }', '{ shipmentId: trackingId }'),
   ],
+  'running-microservices/contract-tests': [
+    wrong('restores the unread field', 'shipmentId:', 'trackingId:'),
+    wrong('changes the type', 'shipmentId: parcelId', 'shipmentId: { parcelId }'),
+    correct('restores both fields', 'shipmentId:', 'trackingId: parcelId, shipmentId:'),
+  ],
+  'building-blocks/protocol-translation': [
+    wrong('allows every 64-bit number', 'Number.MAX_SAFE_INTEGER', '2 ** 63'),
+    wrong('allows the rounded number', 'Number.MAX_SAFE_INTEGER', '2 ** 53'),
+    wrong('also rejects strings', "typeof value === 'number' && ", ''),
+    correct('tests for a safe integer', /Math\.abs.*INTEGER/, '!Number.isSafeInteger(value)'),
+  ],
   'big-data/batch-processing': [
     wrong('takes the first two', 'slice(-2)', 'slice(0, 2)'),
     wrong('takes the last one', 'slice(-2)', 'slice(-1)'),

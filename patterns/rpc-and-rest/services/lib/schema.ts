@@ -3,7 +3,9 @@ export const bankSchema = `
   create table transfers (
     id text primary key check (id <> ''), cents bigint not null check (cents > 0),
     payer integer not null references accounts, payee integer not null references accounts);
-  create index on transfers (payee, id)`
+  create index on transfers (payee, id);
+  create table invoices (
+    id bigint primary key, payee integer not null references accounts, cents integer not null)`
 
 export const catalogSchema = `
   create table movies (
