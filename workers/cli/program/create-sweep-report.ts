@@ -88,7 +88,9 @@ function listNotTried(
     ...(skipped > 0 ? [`${skipped} of ${pluralize(trials.length, 'run')}, because ${cause}.`] : []),
     ...missed.map((fault) => `A step that did not recur: ${formatFaultForTerminal(fault)}.`),
     crashes,
-    ...(deployment.replicas > 1 ? [] : ['Pauses, and races between processes. The lab has one.']),
+    ...(deployment.replicas > 1
+      ? []
+      : ['Pauses and races between processes, because the service has one instance.']),
     'Several faults in one run, lost messages, and outages of the database and of other services.',
   ]
 }

@@ -40,7 +40,7 @@ export function createProgramCrashPoints(
   return {
     select(control, sql, isInTransaction) {
       if (control === 'begin') hasChangedRows = false
-      if (!isInTransaction) writes = []
+      if (control === 'begin' || !isInTransaction) writes = []
       describe = () =>
         control === 'commit'
           ? activity.stepNames.nameTransaction(writes)
