@@ -70,7 +70,7 @@ const edits: readonly PackageEdit[] = [
     'protocol/requests/index.js',
     'if (!version || version.maxVersion == null) {',
     `$& if (apiKey !== apiKeys.SaslAuthenticate)
-      ${warnings}.refuse('The Kafka API ' + findApiName(apiKey), 'The admin client can create topics, describe topics and groups, and read and set offsets');`,
+      ${warnings}.refuse('The Kafka API ' + findApiName(apiKey), 'The admin client can create topics, describe topics and groups, delete records, and read and set offsets');`,
   ],
 ]
 

@@ -1,6 +1,7 @@
 /** The window follows a live run, and then steps through it. */
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { Client } from '../kafka/programs/client.ts'
 import { python, runShell } from '../live/run-shell.ts'
 import { findAxeViolations } from './axe.ts'
 import { desktopTest, expect, test } from './fixtures.ts'
@@ -57,6 +58,19 @@ channel.queue_declare("my-audit", durable=True)
 channel.queue_bind("my-audit", "orders", "#")`
   expect(await runShell(python, program)).toBe('')
   await expect(map).toContainText('my-audit')
+})
+
+test('a Kafka client connects with the listed address', async ({ orrery }) => {
+  const page = await orrery.open('#stream-windows?variant=pattern&layout=explore')
+  await page.getByRole('button', { name: 'Go live' }).click()
+  await page.getByText('All addresses').click()
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.getByRole('button', { name: 'Copy: kafka' }).click()
+  const url = await page.evaluate(() => navigator.clipboard.readText())
+  const client = new Client(url, 'alerts', async () => {})
+  await client.send([{ key: 'press-1', value: '{}' }])
+  await client.close()
+  await expect(page.getByRole('list', { name: 'Activity' })).toContainText('alerts')
 })
 
 test('repeated reads share a row, and quitting saves the recording', async ({ orrery }) => {

@@ -41,18 +41,26 @@ type BrokerSettings = Readonly<Record<string, string | number>>
 
 export class PrivateKafka {
   readonly address: string
+  /** A second port, which needs SASL/PLAIN. It has the form of a live run's URL. */
+  readonly loginUrl: string
   readonly #port: number
   readonly #folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-kafka-'))
   readonly #settingsFile = path.join(this.#folder, 'server.properties')
   #process: WatchedProcess | undefined
 
-  private constructor(port: number, controllerPort: number, settings: BrokerSettings) {
-    this.#port = port
+  private constructor([port, controllerPort, loginPort]: number[], settings: BrokerSettings) {
+    this.#port = port!
+    this.loginUrl = `kafka://orrery:secret@127.0.0.1:${loginPort}`
     this.address = `127.0.0.1:${port}`
     const properties = {
       'node.id': 1,
       'process.roles': 'broker,controller',
-      listeners: `PLAINTEXT://${this.address},CONTROLLER://127.0.0.1:${controllerPort}`,
+      listeners: `PLAINTEXT://${this.address},CONTROLLER://127.0.0.1:${controllerPort},SASL_PLAINTEXT://127.0.0.1:${loginPort}`,
+      'listener.security.protocol.map':
+        'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT',
+      'sasl.enabled.mechanisms': 'PLAIN',
+      'listener.name.sasl_plaintext.plain.sasl.jaas.config':
+        'org.apache.kafka.common.security.plain.PlainLoginModule required user_orrery="secret";',
       'controller.listener.names': 'CONTROLLER',
       'controller.quorum.voters': `1@127.0.0.1:${controllerPort}`,
       'log.dirs': path.join(this.#folder, 'data'),
@@ -69,8 +77,7 @@ export class PrivateKafka {
   }
 
   static async start(settings: BrokerSettings = {}): Promise<PrivateKafka> {
-    const [port, controllerPort] = await findFreePorts(2)
-    const kafka = new PrivateKafka(port!, controllerPort!, settings)
+    const kafka = new PrivateKafka(await findFreePorts(3), settings)
     try {
       await kafka.#formatStorage()
       await kafka.#launch()

@@ -1,7 +1,8 @@
-/** Compares the in-process broker with Apache Kafka. */
+/** Compares the in-process broker and its listener in a live lab with Apache Kafka. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { useAmqpLabs } from '../amqp/amqp-lab.ts'
+import { serveLab } from '../live/serve-lab.ts'
 import { hasKafka, kafkaAdvice, PrivateKafka } from './private-kafka.ts'
 import { Client, getOutcome } from './programs/client.ts'
 import { crashProgramName, programNames, runProgram } from './programs/run-program.ts'
@@ -11,6 +12,8 @@ const code = Object.fromEntries(
   readdirSync(folder).map((file) => [`lib/${file}`, readFileSync(new URL(file, folder), 'utf8')]),
 )
 
+const undisturbedNames = programNames.filter((name) => name !== crashProgramName)
+
 if (!hasKafka) process.stderr.write(`The comparison with Kafka is skipped. ${kafkaAdvice}\n`)
 
 describe.skipIf(!hasKafka)('Apache Kafka', { timeout: 180_000 }, () => {
@@ -18,8 +21,12 @@ describe.skipIf(!hasKafka)('Apache Kafka', { timeout: 180_000 }, () => {
   let kafka: PrivateKafka
   const results = new Map<string, Promise<string>>()
 
-  const runOnKafka = (name: string): Promise<string> =>
-    runProgram(kafka.address, name, () => kafka.crashAndRestart())
+  function runOnKafka(name: string): Promise<string> {
+    const result =
+      results.get(name) ?? runProgram(kafka.address, name, () => kafka.crashAndRestart())
+    results.set(name, result)
+    return result
+  }
 
   beforeAll(async () => {
     kafka = await PrivateKafka.start({
@@ -35,9 +42,7 @@ describe.skipIf(!hasKafka)('Apache Kafka', { timeout: 180_000 }, () => {
     await client.connect(client.kafka.producer({ idempotent: true }))
     await client.close()
     // The programs run together, because several wait for a timeout.
-    for (const name of programNames)
-      if (name !== crashProgramName) results.set(name, runOnKafka(name))
-    await Promise.allSettled(results.values())
+    await Promise.allSettled(undisturbedNames.map(runOnKafka))
   }, 300_000)
   afterAll(() => kafka?.stop())
 
@@ -56,8 +61,32 @@ for (const part of observed.match(/.{1,200}/gs)) log(part)`
       spec: { code },
     })
     expect(result).toMatchObject({ error: null, uncaught: [] })
-    const expected = await (results.get(name) ?? runOnKafka(name))
+    const expected = await runOnKafka(name)
     expect(JSON.parse(texts.join(''))).toEqual(JSON.parse(expected))
+  })
+
+  test('agrees on every program in a live lab, whose run replays', { tags: ['slow'] }, async () => {
+    const lab = await serveLab('stream-windows')
+    const client = new Client(lab.kafka, '', async () => {})
+    const admin = await client.connect(client.kafka.admin())
+    await admin.createTopics({ topics: programNames.map((topic) => ({ topic, numPartitions: 3 })) })
+    await client.close()
+    async function crashBroker(): Promise<void> {
+      await lab.type('crash broker')
+      await lab.type('restart broker')
+    }
+    async function compare(name: string): Promise<void> {
+      const observed = JSON.parse(await runProgram(lab.kafka, name, crashBroker))
+      expect.soft(observed, name).toEqual(JSON.parse(await runOnKafka(name)))
+    }
+    // More programs at a time would exceed the limit on connections.
+    const waiting = [...undisturbedNames]
+    const work = async (): Promise<void> => {
+      while (waiting.length > 0) await compare(waiting.shift()!)
+    }
+    await Promise.all(Array.from({ length: 5 }, work))
+    await compare(crashProgramName)
+    await lab.stop()
   })
 
   // simulation.test.ts tests the warnings about the remaining differences.

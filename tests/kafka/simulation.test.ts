@@ -223,7 +223,10 @@ test.each([
   ["kafka.producer({ transactionalId: 'a' }).transaction()", /A Kafka transaction is not/],
   ['send({ compression: CompressionTypes.GZIP })', /compression of Kafka records is not/],
   ["admin.deleteTopics({ topics: ['orders'] })", /The Kafka API DeleteTopics is not/],
-  ["create({ configEntries: [{ name: 'cleanup.policy', value: 'compact' }] })", /compaction/],
+  [
+    "create({ configEntries: [{ name: 'cleanup.policy', value: 'compact' }, { name: 'segment.ms', value: '100' }] })",
+    /compaction/,
+  ],
   [
     "create({ configEntries: [{ name: 'retention.ms', value: '1000' }] }).then(() => send({ messages: [{ value: '', timestamp: '10' }] }))",
     /older than the retention period/,

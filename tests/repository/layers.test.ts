@@ -65,6 +65,7 @@ const layers: readonly Layer[] = [
   { files: 'app/model/lab/replaced-names.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/simulation/judging/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/simulation/judging/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },
+  { files: 'app/simulation/session/live/kafka-messages.ts', from: ['app/'], packages: ['fflate'] },
   { files: 'app/content/notebook/', from: ['app/'], packages: ['entities', 'marked'] },
   { files: 'app/content/lesson/', from: ['app/'], packages: ['diff', 'marked'] },
   {
@@ -88,7 +89,7 @@ const layers: readonly Layer[] = [
   {
     files: 'workers/live/',
     from: ['app/', 'workers/', 'package.json'],
-    packages: ['node:', 'zod'],
+    packages: ['node:', 'crc-32', 'fzstd', 'hysnappy', 'lz4js', 'zod'],
   },
   // The main process starts workers by path and does not run their code itself.
   {

@@ -85,7 +85,7 @@ export function serveAmqp(socket: Socket, gate: InputGate): void {
       })
     } else {
       gate.notify(
-        'A client of the broker was refused. A live run accepts AMQP 0-9-1, but not Kafka, AMQP 1.0, MQTT, or TLS.',
+        'A client of the broker was refused. This port accepts AMQP 0-9-1, but not AMQP 1.0, MQTT, or TLS. Kafka clients have another port.',
       )
       socket.end(protocolHeader)
     }

@@ -11,6 +11,7 @@ import type { LiveSystem, UntimedInput } from '../../app/model/protocol/live-typ
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readBodyBytes, readContentType } from '../../app/model/trace/rpc-rows.ts'
 import { AmqpCommandParser, encodeAmqpCommand } from '../../app/simulation/engine/amqp/frames.ts'
+import type { KafkaRecord } from '../../app/simulation/engine/kafka/record-batch.ts'
 import { encodeBody } from './encode-body.ts'
 import { mapRpcFields } from './map-rpc-fields.ts'
 
@@ -66,6 +67,26 @@ export class CredentialLog {
     // The recording has these texts anyway, and a later login must match a password among them.
     this.addResponse(admitted)
     return admitted
+  }
+
+  /** Like {@link admit}, for a record that becomes part of an encoded Kafka request. */
+  admitRecord(record: KafkaRecord, isFromProgram: boolean): KafkaRecord {
+    const pass = (bytes: Uint8Array | null, replace: (text: string) => string) => {
+      if (bytes === null || !isUtf8(bytes)) return bytes
+      const text = Buffer.from(bytes).toString()
+      const admitted = isFromProgram ? text : replace(text)
+      this.addResponse(admitted)
+      return admitted === text ? bytes : Buffer.from(admitted)
+    }
+    const replaceInBody = (body: string): string => this.#replacer.replaceInInput({ body }).body
+    const headers = record.headers.map(({ name, value }) => {
+      const key = Buffer.from(name!).toString()
+      const replace = (text: string): string =>
+        this.#replacer.replaceInInput({ headers: { [key]: text } }).headers[key]!
+      return { name, value: pass(value, replace) }
+    })
+    const value = pass(record.value, replaceInBody)
+    return { ...record, headers, value, key: pass(record.key, replaceInBody) }
   }
 
   #replace(input: UntimedInput): UntimedInput {

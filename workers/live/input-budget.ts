@@ -35,8 +35,8 @@ export class InputBudget {
   }
 
   /** Returns null if the input is accepted. */
-  admit(characters: number): Refusal | null {
-    if (characters > userInputLimits.characters) return sizeRefusal
+  admit(characters: number, maxCharacters: number = userInputLimits.characters): Refusal | null {
+    if (characters > maxCharacters) return sizeRefusal
     const nowMs = performance.now()
     this.#allowance = Math.min(
       inputsAtOnce,

@@ -28,6 +28,8 @@ export interface GatePorts {
   readonly program?: {
     /** The run has refused or closed a connection, as it does during an outage. */
     onLostConnection(): void
+    /** A Kafka consumer has begun to read, or its group has no partition for it. */
+    onConsumer(): void
   }
 }
 
@@ -87,7 +89,9 @@ export class InputGate {
   ): Refusal | null {
     const input = this.credentials.admit(received, this.program !== undefined)
     const json = JSON.stringify(input)
-    const refusal = this.#budget.admit(json.length + timeCharacters)
+    // Kafka's own limit on the size of a batch applies instead of that on an input.
+    const maxCharacters = 'kafkaRequest' in input ? Number.POSITIVE_INFINITY : undefined
+    const refusal = this.#budget.admit(json.length + timeCharacters, maxCharacters)
     if (refusal === totalRefusal) this.#ports.stop(refusal.message)
     if (refusal !== null) return refusal
     // A notice would end the run of a program, so its report names the replacements instead.
@@ -130,7 +134,7 @@ export class InputGate {
   /** Records a connection whose client has given the password. */
   connect<Message>(
     socket: Socket,
-    protocol: 'sql' | 'redis' | 'amqp',
+    protocol: 'sql' | 'redis' | 'amqp' | 'kafka',
     to: string,
     listener: ConnectionListener<Message>,
     options = '',

@@ -12,6 +12,7 @@ import { serveAmqp } from './amqp-listener.ts'
 import { acceptGrpc } from './grpc-listener.ts'
 import { createHttpListener } from './http-listener.ts'
 import { connectionRefusal, type InputGate } from './input-gate.ts'
+import { createKafkaListener } from './kafka-listener.ts'
 import { type LiveSettings, LiveStartError } from './live-settings.ts'
 import { createPostgresListener } from './postgres-listener.ts'
 import { serveRedis } from './redis-listener.ts'
@@ -80,12 +81,14 @@ export class LiveListeners {
       'amqp',
       createServer((socket) => serveAmqp(socket, gate)),
     )
+    const kafka = await this.#listen('kafka', createKafkaListener(gate))
     const page = storefront && http[storefront]
     return {
       http,
       postgres,
       redis,
       amqp: `amqp://orrery:${password}@${broker}`,
+      kafka: `kafka://orrery:${password}@${kafka}`,
       ...(page && { page }),
     }
   }

@@ -13,6 +13,7 @@ export function readFrames(
   socket: Socket,
   readFrame: (bytes: Buffer) => number,
   refuse: (reason: string) => void,
+  maxBytes = maxPendingBytes,
 ): void {
   let pending: Buffer = Buffer.alloc(0)
   socket.setTimeout(loginTimeoutMs, () => socket.destroy())
@@ -26,7 +27,7 @@ export function readFrames(
         pending = pending.subarray(used)
       )
         used = readFrame(pending)
-      if (pending.length > maxPendingBytes) refuse(sizeRefusal.message)
+      if (pending.length > maxBytes) refuse(sizeRefusal.message)
     } catch (error) {
       refuse((error as Error).message)
     }

@@ -106,14 +106,15 @@ function omitKinds(
   kinds: readonly UnjudgeableInput[],
   repeated: readonly UserInput[],
 ): RunSpec {
-  const amqpConnections = (spec.liveRecording?.inputs ?? []).flatMap((input) =>
-    input.kind === 'open' && input.protocol === 'amqp' ? input.connection : [],
+  const brokerConnections = (spec.liveRecording?.inputs ?? []).flatMap((input) =>
+    input.kind === 'open' && ['amqp', 'kafka'].includes(input.protocol) ? input.connection : [],
   )
   function isKept(input: LiveInput): boolean {
     if (input.kind === 'send' && input.topic === undefined)
       return !kinds.includes('repeats') || !repeated.some((it) => isDeepStrictEqual(it, input))
     const isMessage =
-      input.kind === 'send' || ('connection' in input && amqpConnections.includes(input.connection))
+      input.kind === 'send' ||
+      ('connection' in input && brokerConnections.includes(input.connection))
     return !isMessage || !kinds.includes('messages')
   }
   const { inputs = [], liveRecording: live } = spec

@@ -213,7 +213,7 @@ const liveInputSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('open'),
     ...connection,
-    protocol: z.enum(['sql', 'redis', 'amqp']),
+    protocol: z.enum(['sql', 'redis', 'amqp', 'kafka']),
     to: name,
     options: sentText,
     process: z.optional(nth),
@@ -224,6 +224,7 @@ const liveInputSchema = z.discriminatedUnion('kind', [
     sql: sentText,
     command: sentText,
     bytes: sentText,
+    kafkaRequest: z.optional(z.base64()),
     extended: z.optional(extendedQuerySchema),
     rejection: z.optional(z.strictObject({ code: z.string(), message: z.string() })),
   }),

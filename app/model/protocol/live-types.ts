@@ -72,6 +72,8 @@ export interface LiveAddresses {
   readonly postgres: Readonly<Record<string, string>>
   readonly redis: Readonly<Record<string, string>>
   readonly amqp: string
+  /** The same broker for Kafka clients, which log in with SASL/PLAIN. */
+  readonly kafka: string
   /** The lab's page for a browser, if it has one. */
   readonly page?: string
 }

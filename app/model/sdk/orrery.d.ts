@@ -1335,7 +1335,7 @@ export type LiveInput =
       | {
           kind: 'open'
           connection: number
-          protocol: 'sql' | 'redis' | 'amqp'
+          protocol: 'sql' | 'redis' | 'amqp' | 'kafka'
           to: string
           /** The settings of a database session, as in `-c TimeZone=UTC`. */
           options?: string | undefined
@@ -1348,6 +1348,8 @@ export type LiveInput =
           sql?: string | undefined
           command?: string | undefined
           bytes?: string | undefined
+          /** One request of a Kafka client, compressed with DEFLATE and encoded as Base64. */
+          kafkaRequest?: string | undefined
           extended?: ExtendedQuery | undefined
           /** An error of the protocol, which fails the open transaction. `sql` does not run. */
           rejection?: { code: string; message: string } | undefined

@@ -25,7 +25,7 @@ function switchToPattern(): void {
 /** Lists the steps of the walk-through as commands, and the addresses of the run. */
 export function ConnectPane({ access, shell }: { access: LiveAccess; shell: Shell }) {
   const { addresses, steps, system } = access
-  const { http, postgres, redis, amqp, page } = addresses
+  const { http, postgres, redis, amqp, kafka, page } = addresses
   const isOtherVariant = useRun(({ spec }) => spec?.variant !== patternVariantName)
   const exchange = useRun(({ indexes }) => findExchangeToWatch(indexes.bindings))
   // A lab declares its dead-letter queue first, but that queue normally stays empty.
@@ -74,7 +74,7 @@ export function ConnectPane({ access, shell }: { access: LiveAccess; shell: Shel
       <details>
         <summary>{t('live.addresses')}</summary>
         <p className="dim">{t('live.unsupported')}</p>
-        {[http, postgres, redis, { broker: amqp }]
+        {[http, postgres, redis, { broker: amqp, kafka }]
           .flatMap((urls) => Object.entries(urls))
           .map(([name, url]) => (
             <Command key={url} title={name} command={url} />

@@ -1,6 +1,21 @@
 /** Programs that use the admin client. */
 import type { ITopicConfig } from 'kafkajs'
-import { getOutcome, type Programs, sleep, waitUntil } from './client.ts'
+import { type Client, getOutcome, type Programs, sleep, waitUntil } from './client.ts'
+
+/** Returns the error of the partition, or `ok`. */
+async function deleteRecords(client: Client, topic: string, offset: string): Promise<string> {
+  const broker = await client.openBroker()
+  const request = broker.deleteRecords({
+    topics: [{ topic, partitions: [{ partition: 0, offset }] }],
+  })
+  return getOutcome(
+    request.catch((error: DeletionError) => Promise.reject(error.partitions[0]!.error)),
+  )
+}
+
+interface DeletionError {
+  readonly partitions: readonly { error: Error }[]
+}
 
 export const adminPrograms: Programs = {
   async 'creating-topics'(client) {
@@ -29,6 +44,44 @@ export const adminPrograms: Programs = {
     const { topics } = await admin.fetchTopicMetadata({ topics: [`${client.topic}-a.b`] })
     const partitions = topics[0]!.partitions.map((it) => [it.partitionId, it.leader, it.isr])
     return { ...outcomes, first, names: names.sort(), partitions: partitions.sort() }
+  },
+
+  async 'deleting-records'(client) {
+    await client.sendLetters('abcd')
+    const outcomes: unknown[] = []
+    for (const offset of ['2', '1', '5', '-2', '-1']) {
+      outcomes.push(await deleteRecords(client, client.topic, offset))
+      outcomes.push((await client.readOffsets()).find((text) => text.startsWith('retained 0')))
+    }
+    return outcomes
+  },
+
+  async 'compacted-topics'(client) {
+    const admin = await client.connect(client.kafka.admin())
+    const create = (topic: string, value: string) => {
+      const topics = [{ topic, configEntries: [{ name: 'cleanup.policy', value }] }]
+      return getOutcome(admin.createTopics({ topics, waitForLeaders: false }))
+    }
+    const [topic, both] = [`${client.topic}-compact`, `${client.topic}-both`]
+    const created = [
+      await create(topic, 'compact'),
+      await create(both, 'compact, delete'),
+      await create(`${client.topic}-unknown`, 'shred'),
+    ]
+    const updates = ['old', 'new', null].map((value) => ({ key: 'a', value }))
+    for (const name of [topic, both]) await client.send(updates, name)
+    const consumer = await client.connect(
+      client.kafka.consumer({ groupId: topic, maxWaitTimeInMs: 50 }),
+    )
+    await consumer.subscribe({ topic, fromBeginning: true })
+    const values = await client.consume(consumer)
+    await waitUntil(() => values.includes('null'))
+    const withoutKey = await getOutcome(client.send([{ value: '' }], topic))
+    const deleted = [
+      await deleteRecords(client, topic, '1'),
+      await deleteRecords(client, both, '1'),
+    ]
+    return { created, values, withoutKey, deleted }
   },
 
   async 'unknown-topics'(client) {

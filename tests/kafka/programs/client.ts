@@ -29,6 +29,14 @@ export type Broker = any
 
 export type Programs = Readonly<Record<string, (client: Client) => Promise<unknown>>>
 
+/** The address is a host with a port, or a URL with credentials for SASL/PLAIN. */
+export function createKafka(address: string): Kafka {
+  const [, username, password, broker = address] = /^kafka:\/\/(.*):(.*)@(.*)$/.exec(address) ?? []
+  const login = username &&
+    password && { sasl: { mechanism: 'plain', username, password } as const }
+  return new Kafka({ brokers: [broker], logLevel: logLevel.NOTHING, ...login })
+}
+
 export class Client {
   readonly kafka: Kafka
   readonly topic: string
@@ -37,7 +45,7 @@ export class Client {
   readonly #open: { disconnect(): Promise<void> }[] = []
 
   constructor(address: string, topic: string, crashBroker: Client['crashBroker']) {
-    this.kafka = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING })
+    this.kafka = createKafka(address)
     this.topic = topic
     this.crashBroker = crashBroker
   }

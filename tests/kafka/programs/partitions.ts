@@ -67,6 +67,19 @@ export const partitionPrograms: Programs = {
     return outcomes
   },
 
+  async 'producer-epochs'(client) {
+    const broker = await client.openBroker()
+    const { producerId } = await broker.initProducerId({ transactionTimeout: 1_000 })
+    const send = (producerEpoch: number, firstSequence: number) =>
+      produce(broker, client, { firstSequence }, { producerId, producerEpoch })
+    return {
+      first: await send(0, 0),
+      continuedInNewEpoch: await send(1, 1),
+      restartedInNewEpoch: await send(1, 0),
+      oldEpoch: await send(0, 1),
+    }
+  },
+
   async 'limits-of-a-fetch'(client) {
     const broker = await client.openBroker()
     const value = 'x'.repeat(100)

@@ -16,10 +16,14 @@ export const controlHelp = canReadKeyboard
 
 export function formatLiveAccess(terminal: Terminal, access: LiveAccess): string[] {
   const { addresses, steps } = access
-  const { http, postgres, redis, amqp, page } = addresses
-  const rows = [http, postgres, redis, { broker: amqp }, page ? { storefront: page } : {}].flatMap(
-    (urls) => Object.entries(urls),
-  )
+  const { http, postgres, redis, amqp, kafka, page } = addresses
+  const rows = [
+    http,
+    postgres,
+    redis,
+    { broker: amqp, kafka },
+    page ? { storefront: page } : {},
+  ].flatMap((urls) => Object.entries(urls))
   const width = Math.max(...rows.map(([name]) => name.length))
   const shell = process.platform === 'win32' ? 'powershell' : 'bash'
   const examples = steps.flatMap(({ title, text = '', input, crash, restart }) => {
@@ -33,7 +37,7 @@ export function formatLiveAccess(terminal: Terminal, access: LiveAccess): string
     '',
     terminal.style('bold', 'Addresses'),
     ...rows.map(([name, url]) => `  ${name.padEnd(width)}  ${url}`),
-    '  Only this computer can connect. Kafka clients and WebSockets cannot.',
+    '  Only this computer can connect. Kafka clients log in with SASL/PLAIN. WebSockets are refused.',
     '',
     terminal.style('bold', 'Try this in another terminal'),
     ...examples.map(escapeControlCharacters),

@@ -27,7 +27,6 @@ export function describeServiceUse(trace: TraceReader, service: string): Service
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     const isOwn = trace.lane(trace.instance(row)).service === service
-    if (isOwn && kind === EventKind.commitOffset) throw refuse('the log of a Kafka topic')
     hasDeliveries ||= isOwn && kind === EventKind.deliver
     if (kind !== EventKind.send && kind !== EventKind.arrive) continue
     const isCallee = trace.lane(trace.peer(row)).service === service

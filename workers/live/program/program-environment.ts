@@ -15,8 +15,9 @@ export interface ProgramSettings {
 
 /** The settings of drivers and frameworks, such as `PGHOST` and `SPRING_DATASOURCE_URL`. */
 const serverNamePattern =
-  /^(PG[A-Z]|SPRING_|APP_|ConnectionStrings_)|(^|_)(PG|POSTGRES(QL)?|DATABASE|DATASOURCE|DB|JDBC|SQLALCHEMY|MYSQL|MONGO(DB)?|REDIS|AMQP|RABBIT(MQ)?|BROKER|CELERY|KAFKA)(_|$)|_(URL|URI|DSN)$/i
-const serverValuePattern = /\b(postgres(ql)?(\+\w+)?|jdbc|amqps?|rediss?|mysql|mongodb(\+srv)?):/i
+  /^(PG[A-Z]|SPRING_|APP_|ConnectionStrings_)|(^|_)(PG|POSTGRES(QL)?|DATABASE|DATASOURCE|DB|JDBC|SQLALCHEMY|MYSQL|MONGO(DB)?|REDIS|AMQP|RABBIT(MQ)?|BROKERS?|CELERY|KAFKA|BOOTSTRAP_SERVERS?)(_|$)|_(URL|URI|DSN)$/i
+const serverValuePattern =
+  /\b(postgres(ql)?(\+\w+)?|jdbc|amqps?|kafka|rediss?|mysql|mongodb(\+srv)?):/i
 /** A build tool loads code from this address, so it is inherited, and no lab can set it. */
 const packageIndexPattern = /_INDEX_URL$/
 
@@ -59,6 +60,11 @@ function listDatabaseVariables(url: string | undefined): Variables {
   }
 }
 
+function listKafkaVariables(url: string): Variables {
+  const { host, username, password } = new URL(url)
+  return { KAFKA_URL: url, KAFKA_BROKERS: host, KAFKA_USERNAME: username, KAFKA_PASSWORD: password }
+}
+
 export function createProgramEnvironment(
   inherited: NodeJS.ProcessEnv,
   settings: ProgramSettings,
@@ -76,6 +82,7 @@ export function createProgramEnvironment(
     ...listDatabaseVariables(Object.values(addresses.postgres)[0]),
     ...(redisUrl !== undefined && { REDIS_URL: redisUrl }),
     AMQP_URL: addresses.amqp,
+    ...listKafkaVariables(addresses.kafka),
     PORT: String(port),
     TMPDIR: temporaryFolder,
     TMP: temporaryFolder,

@@ -68,6 +68,9 @@ export class ProgramInstance {
           onLostConnection: () => {
             this.hasLostConnection = true
           },
+          onConsumer: () => {
+            if (!options.needsPort) this.#becomeReady()
+          },
         },
       },
       options.gate.credentials,

@@ -68,16 +68,25 @@ export class BrokerCore extends ConsumerDispatcher {
 
   /** Deletes a partition's expired records, whether or not they have been read. */
   deleteExpiredRecords(log: TopicLog, partition: number, now: number): void {
-    for (let old = log.takeExpired(partition, now); old; old = log.takeExpired(partition, now)) {
-      this.observer?.messageRemoved(old)
-      const next = old.offset! + 1
-      this.host.offsetAdvanced(`${log.name}[${partition}]`, next)
-      for (const group of log.groups) {
-        const part = group.partitionQueues[partition]!
-        if (group.dropExpired(part)) this.host.offsetAdvanced(part.name, next)
-      }
-    }
+    for (let old = log.takeExpired(partition, now); old; old = log.takeExpired(partition, now))
+      this.#reportDeletion(log, partition, old)
     this.#scheduleRetention(log, partition)
+  }
+
+  deleteRecordsBefore(log: TopicLog, partition: number, offset: number): void {
+    const { records } = log.partitions[partition]!
+    while (records.length > 0 && records.at(0).offset! < offset)
+      this.#reportDeletion(log, partition, records.shift()!)
+  }
+
+  #reportDeletion(log: TopicLog, partition: number, record: QueuedMessage): void {
+    this.observer?.messageRemoved(record)
+    const next = record.offset! + 1
+    this.host.offsetAdvanced(`${log.name}[${partition}]`, next)
+    for (const group of log.groups) {
+      const part = group.partitionQueues[partition]!
+      if (group.dropExpired(part)) this.host.offsetAdvanced(part.name, next)
+    }
   }
 
   /** Discards non-durable state after a crash. All connections must already be closed. */

@@ -16,6 +16,8 @@ export interface LogTopicConfig {
   readonly partitions: number
   /** The retention period in µs. Infinity retains records for the whole run. */
   readonly retentionUs: number
+  /** Kafka's `cleanup.policy`, which is `delete` by default. */
+  readonly cleanupPolicies?: readonly string[]
 }
 
 /** A partition's retained records and the offset of its next record. */
@@ -38,6 +40,7 @@ export class TopicLog {
   readonly name: string
   /** The retention period in µs. Infinity retains records for the whole run. */
   readonly retentionUs: number
+  readonly cleanupPolicies: readonly string[]
   readonly partitions: readonly Partition[]
   readonly groups: LogConsumerGroup[] = []
   /** Called after each append, for the fetches of client libraries that wait for records. */
@@ -46,7 +49,9 @@ export class TopicLog {
   readonly random: SeededRandom
   #nextPartition = 0
 
-  constructor({ name, partitions, retentionUs }: LogTopicConfig, random: SeededRandom) {
+  constructor(config: LogTopicConfig, random: SeededRandom) {
+    const { name, partitions, retentionUs, cleanupPolicies = ['delete'] } = config
+    this.cleanupPolicies = cleanupPolicies
     this.random = random
     this.name = name
     this.retentionUs = retentionUs

@@ -10,6 +10,8 @@ import type { KafkaApiName, KafkaRequest, KafkaResponse, TopicPartition } from '
 export interface KafkaBrokerContext {
   readonly sim: SimulationContext
   readonly broker: SimulatedBroker
+  /** Called with the ID of a group that begins a rebalance. */
+  readonly rebalanceListeners: Set<(groupId: string) => void>
 }
 
 /**
@@ -29,6 +31,11 @@ export interface FetchedRecord {
 export interface ProduceOutcome {
   readonly publishRow: number
   readonly error: number
+}
+
+/** The `detail` of a response that has no records. */
+export interface ResponseWarnings {
+  readonly warnings: readonly string[]
 }
 
 /** One request of a connection and the means to answer it. */

@@ -5,13 +5,8 @@
 import type { ServiceInstance } from '../instances/instance.ts'
 import { type KafkaBrokerContext, type KafkaExchange, startBrokerTimer } from './exchange-types.ts'
 import { GroupOffsets } from './group-offsets.ts'
-import {
-  KafkaErrorCode,
-  type KafkaRequest,
-  type KafkaResponse,
-  memberAssignment,
-} from './kafka-apis.ts'
-import { decode } from './wire-types.ts'
+import { KafkaErrorCode, type KafkaRequest, type KafkaResponse } from './kafka-apis.ts'
+import { readAssignment } from './member-assignment.ts'
 
 /** Kafka's defaults for `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. */
 const minSessionTimeoutMs = 6_000
@@ -44,6 +39,8 @@ export class GroupCoordinator {
   #state: 'Dead' | 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' = 'Dead'
   #generation = 0
   #protocol = ''
+  /** It is `consumer`, except for other uses of groups, such as the workers of Kafka Connect. */
+  #protocolType = ''
   #joinedCount = 0
   /** The members that have not yet asked for their assignment in this generation. */
   #unsynced = new Set<Member>()
@@ -68,6 +65,7 @@ export class GroupCoordinator {
     const known = this.#members.get(request.memberId)
     const member = known ?? this.#addMember(client, clientId, request)
     member.join = exchange
+    this.#protocolType = request.protocolType
     // A follower that repeats its request has missed the response. It needs no rebalance.
     const isRepetition =
       known !== undefined &&
@@ -128,13 +126,27 @@ export class GroupCoordinator {
     return KafkaErrorCode.none
   }
 
+  removeMembersOf(client: ServiceInstance): void {
+    for (const member of this.#members.values()) if (member.client === client) this.leave(member.id)
+  }
+
+  getSessionTimeoutMs(memberId: string): number | undefined {
+    return this.#members.get(memberId)?.settings.sessionTimeoutMs
+  }
+
+  /** Whether one of these clients is a member while some partitions may have no reader. */
+  isUnsettledFor(clients: ReadonlySet<ServiceInstance>): boolean {
+    const members = [...this.#members.values()].filter(({ client }) => clients.has(client))
+    return members.some(({ client }) => !client.alive || this.#state !== 'Stable')
+  }
+
   describe(): KafkaResponse<'describeGroups'>[number] {
     const isStable = this.#state === 'Stable'
     return {
       error: KafkaErrorCode.none,
       groupId: this.id,
       state: this.#state,
-      protocolType: this.#joinedCount > 0 ? 'consumer' : '',
+      protocolType: this.#protocolType,
       protocol: isStable ? this.#protocol : '',
       members: [...this.#members.values()].map((member) => ({
         memberId: member.id,
@@ -237,13 +249,16 @@ export class GroupCoordinator {
       this.#state = 'PreparingRebalance'
       for (const member of members) this.#answerSync(member, KafkaErrorCode.rebalanceInProgress)
       this.#startRebalanceTimer()
+      for (const listener of this.#context.rebalanceListeners) listener(this.id)
     }
     if (!this.#isDelayed && members.every(({ join }) => join !== null)) this.#startGeneration()
   }
 
   /** The members have the rebalance timeout to join, and the same time again to synchronize. */
   #startRebalanceTimer(onTimeout = (): void => this.#startGeneration()): void {
-    const timeouts = [...this.#members.values()].map(({ settings }) => settings.rebalanceTimeoutMs)
+    const timeouts = [...this.#members.values()].map(({ settings }) =>
+      settings.rebalanceTimeoutMs < 0 ? settings.sessionTimeoutMs : settings.rebalanceTimeoutMs,
+    )
     const timeoutMs = Math.max(0, ...timeouts)
     this.#cancelRebalanceTimer()
     this.#cancelRebalanceTimer = startBrokerTimer(this.#context.sim, timeoutMs, onTimeout)
@@ -291,12 +306,12 @@ export class GroupCoordinator {
     const assignment = error === 0 ? member.assignment : noBytes
     member.sync = null
     this.#extendSession(member)
-    const targets = assignment.length === 0 ? [] : decode(memberAssignment, assignment).partitions
+    const targets = this.#protocolType === 'consumer' ? readAssignment(assignment) : []
     for (const target of targets) {
       this.offsets.assign(target, client)
       if (this.#context.broker.core.queues.has(`${target.topic}/${this.id}`))
         sync.warn(
-          `The SDK also has a consumer group '${this.id}' on '${target.topic}'. It cannot share its partitions with kafkajs, so both read every record. Use another groupId.`,
+          `The SDK also has a consumer group '${this.id}' on '${target.topic}'. It cannot share its partitions with a Kafka client, so both read every record. Use another groupId.`,
         )
     }
     sync.respond({ error, assignment })

@@ -1,17 +1,18 @@
 /** The requests that the broker understands, as Kafka's protocol guide defines them. */
 import {
   array,
-  ByteReader,
-  ByteWriter,
   boolean,
   bytes,
+  constant,
   convert,
-  encode,
   int8,
   int16,
   int32,
   int64,
+  nullableArray,
   nullableString,
+  type StructValue,
+  since,
   string,
   struct,
   type WireType,
@@ -21,6 +22,7 @@ import {
 export const KafkaErrorCode = {
   none: 0,
   offsetOutOfRange: 1,
+  corruptMessage: 2,
   unknownTopicOrPartition: 3,
   messageTooLarge: 10,
   offsetMetadataTooLarge: 12,
@@ -31,13 +33,21 @@ export const KafkaErrorCode = {
   unknownMemberId: 25,
   invalidSessionTimeout: 26,
   rebalanceInProgress: 27,
+  unsupportedSaslMechanism: 33,
+  unsupportedVersion: 35,
   topicAlreadyExists: 36,
   invalidPartitions: 37,
   invalidReplicationFactor: 38,
   invalidConfig: 40,
   policyViolation: 44,
   outOfOrderSequenceNumber: 45,
+  invalidProducerEpoch: 47,
+  transactionalIdAuthorizationFailed: 53,
   storageError: 56,
+  saslAuthenticationFailed: 58,
+  topicDeletionDisabled: 73,
+  unsupportedCompressionType: 76,
+  invalidRecord: 87,
 } as const
 
 export interface TopicPartition {
@@ -47,7 +57,7 @@ export interface TopicPartition {
 
 /** The protocol nests partitions in their topics. This type has one entry for each partition. */
 function partitions<Fields extends Record<string, WireType<unknown>>>(fields: Fields) {
-  type Entry = TopicPartition & { [Name in keyof Fields]: WireValue<Fields[Name]> }
+  type Entry = TopicPartition & StructValue<Fields>
   const entryType = struct({ partition: int32, ...fields }) as WireType<unknown> as WireType<Entry>
   return convert(
     array(struct({ topic: string, entries: array(entryType) })),
@@ -65,20 +75,22 @@ function partitions<Fields extends Record<string, WireType<unknown>>>(fields: Fi
 }
 
 /** The broker has no quotas, so it never delays a client. */
-const throttleMs: WireType<undefined> = convert(
-  int32,
-  () => undefined,
-  () => 0,
-)
+export const throttleMs = constant(int32, 0)
+const throttleMsSince = (version: number) => constant(int32, 0, version)
 const error = int16
 const node = { nodeId: int32, host: string, port: int32 }
 const member = { groupId: string, generation: int32, memberId: string }
 
-/** Each API has one version: the oldest that has headers and the other features of kafkajs. */
+/**
+ * The lab's own clients are offered only `version`: the oldest that has headers and the other
+ * features of kafkajs. Outside clients can choose any from `minVersion` to `maxVersion`.
+ */
 export const kafkaApis = {
   produce: {
     key: 0,
     version: 3,
+    // Clients use zstd only with this version and version 10 of Fetch.
+    maxVersion: 7,
     request: struct({
       transactionalId: nullableString,
       acks: int16,
@@ -86,28 +98,46 @@ export const kafkaApis = {
       partitions: partitions({ batch: bytes }),
     }),
     response: struct({
-      partitions: partitions({ error, offset: int64, logAppendTime: int64 }),
+      partitions: partitions({
+        error,
+        offset: int64,
+        logAppendTime: constant(int64, -1),
+        logStartOffset: since(5, int64, -1),
+      }),
       throttleMs,
     }),
   },
   fetch: {
     key: 1,
     version: 4,
+    maxVersion: 10,
     request: struct({
       replicaId: int32,
       maxWaitMs: int32,
       minBytes: int32,
       maxBytes: int32,
       isolationLevel: int8,
-      partitions: partitions({ offset: int64, maxBytes: int32 }),
+      // The broker declines every fetch session, so each request lists all its partitions.
+      sessionId: constant(int32, 0, 7),
+      sessionEpoch: constant(int32, -1, 7),
+      partitions: partitions({
+        leaderEpoch: constant(int32, -1, 9),
+        offset: int64,
+        logStartOffset: constant(int64, -1, 5),
+        maxBytes: int32,
+      }),
+      forgottenPartitions: constant(partitions({}), [], 7),
     }),
     response: struct({
       throttleMs,
+      sessionError: constant(error, 0, 7),
+      sessionId: constant(int32, 0, 7),
       partitions: partitions({
         error,
         highWatermark: int64,
         lastStableOffset: int64,
-        abortedTransactionCount: int32,
+        logStartOffset: since(5, int64, -1),
+        abortedTransactionCount: constant(int32, 0),
         batch: bytes,
       }),
     }),
@@ -115,13 +145,21 @@ export const kafkaApis = {
   listOffsets: {
     key: 2,
     version: 1,
-    request: struct({ replicaId: int32, partitions: partitions({ timestamp: int64 }) }),
-    response: struct({ partitions: partitions({ error, timestamp: int64, offset: int64 }) }),
+    maxVersion: 2,
+    request: struct({
+      replicaId: int32,
+      isolationLevel: constant(int8, 0, 2),
+      partitions: partitions({ timestamp: int64 }),
+    }),
+    response: struct({
+      throttleMs: throttleMsSince(2),
+      partitions: partitions({ error, timestamp: int64, offset: int64 }),
+    }),
   },
   metadata: {
     key: 3,
     version: 4,
-    request: struct({ topics: array(string), allowsCreation: boolean }),
+    request: struct({ topics: nullableArray(string), allowsCreation: boolean }),
     response: struct({
       throttleMs,
       brokers: array(struct({ ...node, rack: nullableString })),
@@ -157,28 +195,41 @@ export const kafkaApis = {
   },
   offsetFetch: {
     key: 9,
+    minVersion: 1,
     version: 2,
     request: struct({ groupId: string, partitions: partitions({}) }),
-    response: struct({ partitions: partitions({ offset: int64, metadata: string, error }), error }),
+    response: struct({
+      partitions: partitions({ offset: int64, metadata: string, error }),
+      error: since(2, error, 0),
+    }),
   },
   findCoordinator: {
     key: 10,
     version: 0,
-    request: struct({ groupId: string }),
-    response: struct({ error, ...node }),
+    maxVersion: 2,
+    request: struct({ key: string, keyType: constant(int8, 0, 1) }),
+    response: struct({
+      throttleMs: throttleMsSince(1),
+      error,
+      message: constant(nullableString, null, 1),
+      ...node,
+    }),
   },
   joinGroup: {
     key: 11,
+    minVersion: 0,
     version: 1,
+    maxVersion: 2,
     request: struct({
       groupId: string,
       sessionTimeoutMs: int32,
-      rebalanceTimeoutMs: int32,
+      rebalanceTimeoutMs: since(1, int32, -1),
       memberId: string,
       protocolType: string,
       protocols: array(struct({ name: string, metadata: bytes })),
     }),
     response: struct({
+      throttleMs: throttleMsSince(2),
       error,
       generation: int32,
       protocol: string,
@@ -234,17 +285,19 @@ export const kafkaApis = {
   },
   apiVersions: {
     key: 18,
+    minVersion: 0,
     version: 2,
     request: struct({}),
     response: struct({
       error,
       apis: array(struct({ key: int16, minVersion: int16, maxVersion: int16 })),
-      throttleMs,
+      throttleMs: throttleMsSince(1),
     }),
   },
   createTopics: {
     key: 19,
     version: 1,
+    maxVersion: 4,
     request: struct({
       topics: array(
         struct({
@@ -258,7 +311,17 @@ export const kafkaApis = {
       timeoutMs: int32,
       isDryRun: boolean,
     }),
-    response: array(struct({ topic: string, error, message: nullableString })),
+    response: struct({
+      throttleMs: throttleMsSince(2),
+      topics: array(struct({ topic: string, error, message: nullableString })),
+    }),
+  },
+  deleteRecords: {
+    key: 21,
+    version: 0,
+    maxVersion: 1,
+    request: struct({ partitions: partitions({ offset: int64 }), timeoutMs: int32 }),
+    response: struct({ throttleMs, partitions: partitions({ lowWatermark: int64, error }) }),
   },
   initProducerId: {
     key: 22,
@@ -273,45 +336,6 @@ export const memberAssignment = struct({ version: int16, partitions: partitions(
 
 export type KafkaApiName = keyof typeof kafkaApis
 export type KafkaRequest<Name extends KafkaApiName> = WireValue<(typeof kafkaApis)[Name]['request']>
-type WithoutThrottle<Value> = 'throttleMs' extends keyof Value ? Omit<Value, 'throttleMs'> : Value
-export type KafkaResponse<Name extends KafkaApiName> = WithoutThrottle<
-  WireValue<(typeof kafkaApis)[Name]['response']>
+export type KafkaResponse<Name extends KafkaApiName> = WireValue<
+  (typeof kafkaApis)[Name]['response']
 >
-
-export type KafkaCall<Names extends KafkaApiName = KafkaApiName> = {
-  [Name in Names]: {
-    readonly api: Name
-    readonly correlationId: number
-    readonly clientId: string
-    readonly request: KafkaRequest<Name>
-  }
-}[Names]
-
-const apiNames = new Map(
-  Object.entries(kafkaApis).map(([name, { key }]) => [key as number, name as KafkaApiName]),
-)
-const requestHeader = struct({
-  size: int32,
-  key: int16,
-  version: int16,
-  correlationId: int32,
-  clientId: string,
-})
-
-/** kafkajs writes each request in one piece, and uses only the APIs that the broker has listed. */
-export function decodeKafkaCall(frame: Uint8Array): KafkaCall {
-  const reader = new ByteReader(frame)
-  const { key, correlationId, clientId } = requestHeader.read(reader)
-  const api = apiNames.get(key)!
-  return { api, correlationId, clientId, request: kafkaApis[api].request.read(reader) } as KafkaCall
-}
-
-export function encodeKafkaResponse(
-  { api, correlationId }: KafkaCall,
-  response: unknown,
-): Uint8Array {
-  const writer = new ByteWriter()
-  int32.write(writer, correlationId)
-  kafkaApis[api].response.write(writer, response as never)
-  return encode(bytes, writer.finish())
-}

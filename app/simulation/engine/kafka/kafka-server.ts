@@ -1,5 +1,6 @@
 /** Lets the in-process broker speak Kafka's protocol over its log topics, as a cluster of one. */
 import type { SimulatedBroker } from '../broker/simulated-broker.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
 import { warnAboutLimit } from '../limit-warnings.ts'
 import { Deque } from '../scheduler/deque.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -13,17 +14,13 @@ import {
   type KafkaBrokerContext,
   type KafkaExchange,
   type PacketOrigin,
+  type ResponseWarnings,
   startBrokerTimer,
 } from './exchange-types.ts'
 import { GroupCoordinator } from './group-coordinator.ts'
-import {
-  decodeKafkaCall,
-  encodeKafkaResponse,
-  type KafkaApiName,
-  KafkaErrorCode,
-  kafkaApis,
-} from './kafka-apis.ts'
-import { brokerNode, createTopics, describeTopics } from './kafka-topics.ts'
+import { type KafkaApiName, KafkaErrorCode, kafkaApis } from './kafka-apis.ts'
+import { decodeKafkaCall, encodeKafkaResponse } from './kafka-frames.ts'
+import { brokerNode, createTopics, deleteRecords, describeTopics } from './kafka-topics.ts'
 import { fetchRecords, findOffset } from './read-records.ts'
 import { RecordAppender } from './record-appender.ts'
 
@@ -31,31 +28,51 @@ type ApiHandlers = { readonly [Name in KafkaApiName]: (exchange: KafkaExchange<N
 
 const noBytes = new Uint8Array(0)
 const success = { error: KafkaErrorCode.none }
+/**
+ * Replaces the session timeout of an outside program that has exited, because the default of 45 s
+ * would outlast its run. The requests that the program has already sent arrive within this time.
+ */
+const exitedProcessTimeoutMs = 1_000
 
 export const createKafkaServer = (
   sim: SimulationContext,
   broker: SimulatedBroker,
-): ProtocolServer => new KafkaServer({ sim, broker })
+): ProtocolServer => new KafkaServer(sim, broker)
 
-class KafkaServer implements ProtocolServer {
+export class KafkaServer implements ProtocolServer {
+  readonly rebalanceListeners: KafkaBrokerContext['rebalanceListeners'] = new Set()
+  /** The instances whose code is an outside program. */
+  readonly outsideProcesses = new Set<ServiceInstance>()
   readonly #context: KafkaBrokerContext
   readonly #appender: RecordAppender
   readonly #groups = new Map<string, GroupCoordinator>()
   /** True from a crash of the broker until a client connects again. */
   #isSuspended = false
 
-  constructor(context: KafkaBrokerContext) {
-    this.#context = context
-    this.#appender = new RecordAppender(context)
+  constructor(sim: SimulationContext, broker: SimulatedBroker) {
+    this.#context = { sim, broker, rebalanceListeners: this.rebalanceListeners }
+    this.#appender = new RecordAppender(this.#context)
+  }
+
+  get groups(): ReadonlyMap<string, GroupCoordinator> {
+    return this.#groups
   }
 
   accept(socket: ServerSocket): SocketSession {
     if (this.#isSuspended) for (const group of this.#groups.values()) group.resume()
     this.#isSuspended = false
     return new KafkaConnection(this.#context, socket, this.#createHandlers(), () => {
+      if (this.outsideProcesses.has(socket.client)) this.#removeAfterExit(socket.client)
       if (!this.#context.broker.core.isDown) return
       this.#isSuspended = true
       for (const group of this.#groups.values()) group.suspend()
+    })
+  }
+
+  #removeAfterExit(client: ServiceInstance): void {
+    if (client.alive) return
+    startBrokerTimer(this.#context.sim, exitedProcessTimeoutMs, () => {
+      for (const group of this.#groups.values()) group.removeMembersOf(client)
     })
   }
 
@@ -80,10 +97,17 @@ class KafkaServer implements ProtocolServer {
       },
       metadata: (exchange) => describeTopics(context, exchange),
       createTopics: (exchange) => createTopics(context, exchange),
+      deleteRecords: (exchange) => deleteRecords(context, exchange),
       initProducerId: ({ respond }) =>
         respond({ ...success, producerId: this.#appender.createProducerId(), epoch: 0 }),
       produce: (exchange) => this.#appender.produce(exchange),
-      fetch: (exchange) => fetchRecords(context, exchange),
+      fetch(exchange) {
+        // Most clients other than kafkajs look up their start on another connection.
+        for (const it of exchange.request.partitions)
+          for (const { offsets } of groups.values())
+            offsets.reportStart(it, exchange.client, it.offset)
+        fetchRecords(context, exchange)
+      },
       findCoordinator: ({ respond }) => respond({ ...success, ...brokerNode }),
       joinGroup: (exchange) => this.#getGroup(exchange.request).join(exchange),
       syncGroup: (exchange) => this.#getGroup(exchange.request).sync(exchange),
@@ -157,19 +181,26 @@ class KafkaConnection implements SocketSession {
     const { bytes, row, request, detail } = packets.at(-1)!
     const call = decodeKafkaCall(bytes)
     const { client } = this.#socket
+    const warnings: string[] = []
     const exchange: KafkaExchange<KafkaApiName> = {
       request: call.request,
       client,
       clientId: call.clientId,
       origins: packets,
       isDuplicated,
-      warn: (message) => warnAboutLimit({ sim, instance: client, line: Number(detail) }, message),
+      warn(message) {
+        warnings.push(message)
+        warnAboutLimit({ sim, instance: client, line: Number(detail) }, message)
+      },
       respond: (response, origins = []) => {
         this.#backlog.shift()
         if (this.#backlog.length > 0) startBrokerTimer(sim, 0, () => this.#executeNext())
         if (response === null) return []
         const frame = encodeKafkaResponse(call, response)
-        return this.#write(frame, origins.length > 0 ? origins : [{ row, request }])
+        if (origins.length > 0) return this.#write(frame, origins)
+        return this.#write(frame, [
+          { row, request, detail: { warnings } satisfies ResponseWarnings },
+        ])
       },
     }
     this.#handlers[call.api](exchange as never)

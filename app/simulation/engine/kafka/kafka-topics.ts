@@ -1,5 +1,5 @@
-/** Describes and creates the log topics of the broker core. */
-import type { TopicLog } from '../broker/partitioned-log.ts'
+/** Describes, creates, and truncates the log topics of the broker core. */
+import type { LogTopicConfig, TopicLog } from '../broker/partitioned-log.ts'
 import type { KafkaBrokerContext, KafkaExchange } from './exchange-types.ts'
 import { KafkaErrorCode, type KafkaRequest } from './kafka-apis.ts'
 
@@ -25,7 +25,7 @@ function checkNewTopic({ broker }: KafkaBrokerContext, topic: string, warn: Warn
   }
   if (broker.core.countGroups(topic) > 0 || broker.core.exchanges.has(topic)) {
     warn(
-      `'${topic}' is already an exchange or a topic without partitions, so kafkajs cannot use it. To share it with the SDK, add it to \`topics\` in lab.ts.`,
+      `'${topic}' is already an exchange or a topic without partitions, so a Kafka client cannot use it. To share it with the SDK, add it to \`topics\` in lab.ts.`,
     )
     return KafkaErrorCode.invalidTopic
   }
@@ -54,7 +54,7 @@ export function describeTopics(
     // Kafka answers before the topic exists. A producer retries, but `subscribe` fails.
     return KafkaErrorCode.unknownTopicOrPartition
   }
-  const names = request.topics.length > 0 ? request.topics : [...logs.keys()]
+  const names = request.topics ?? [...logs.keys()]
   respond({
     brokers: [{ ...brokerNode, rack: null }],
     clusterId: 'orrery',
@@ -71,17 +71,17 @@ export function createTopics(
   context: KafkaBrokerContext,
   { request, respond, warn }: KafkaExchange<'createTopics'>,
 ): void {
-  respond(
-    request.topics.map((entry) => {
+  respond({
+    topics: request.topics.map((entry) => {
       const error = createTopic(context, entry, request.isDryRun, warn)
       return { topic: entry.topic, error, message: null }
     }),
-  )
+  })
 }
 
 /** These settings have their default, or concern only the files and the replicas of a broker. */
 const neutralSettingPattern =
-  /^((cleanup\.policy|compression\.type|(segment|flush|index)\.[\w.]+|delete\.retention\.ms|unclean\.leader\.election\.enable)=.*|min\.insync\.replicas=1|retention\.bytes=-1|message\.timestamp\.type=CreateTime)$/
+  /^((compression\.type|min\.compaction\.lag\.ms|min\.cleanable\.dirty\.ratio|(segment|flush|index)\.[\w.]+|delete\.retention\.ms|unclean\.leader\.election\.enable)=.*|min\.insync\.replicas=1|retention\.bytes=-1|message\.timestamp\.type=CreateTime)$/
 
 function createTopic(
   context: KafkaBrokerContext,
@@ -100,20 +100,63 @@ function createTopic(
   if (replicationFactor > 1)
     warn('The simulation has one Kafka broker, so the replicationFactor must be 1.')
   if (Math.abs(replicationFactor) !== 1) return KafkaErrorCode.invalidReplicationFactor
+  const cleanup = readCleanupSettings(configs, warn)
+  if (cleanup === null) return KafkaErrorCode.invalidConfig
+  if (!isDryRun) context.broker.declareLog({ name: topic, partitions, ...cleanup })
+  return KafkaErrorCode.none
+}
+
+/**
+ * Returns null if a setting is invalid or not available. Kafka never compacts the newest segment,
+ * which by default lasts for a week or 1 GB, so a compacted topic keeps all records of a run.
+ */
+function readCleanupSettings(
+  configs: TopicRequest['configs'],
+  warn: Warn,
+): Pick<LogTopicConfig, 'retentionUs' | 'cleanupPolicies'> | null {
   let retentionMs = -1
+  let cleanupPolicies = ['delete']
   for (const { name, value } of configs) {
     if (name === 'retention.ms') {
-      if (!/^(-1|\d+)$/.test(value)) return KafkaErrorCode.invalidConfig
+      if (!/^(-1|\d+)$/.test(value)) return null
       retentionMs = Number(value)
-    } else if (name === 'cleanup.policy' && value !== 'delete') {
-      warn("Log compaction is not available in the simulation. Use the cleanup.policy 'delete'.")
-      return KafkaErrorCode.invalidConfig
+    } else if (name === 'cleanup.policy') {
+      cleanupPolicies = value.split(',').map((policy) => policy.trim())
+      if (!cleanupPolicies.every((policy) => /^(compact|delete)$/.test(policy))) return null
     } else if (!neutralSettingPattern.test(`${name}=${value}`)) {
       warn(`The topic setting ${name}=${value} is not available in the simulation. Remove it.`)
-      return KafkaErrorCode.invalidConfig
+      return null
     }
   }
-  const retentionUs = retentionMs < 0 ? Number.POSITIVE_INFINITY : retentionMs * 1000
-  if (!isDryRun) context.broker.declareLog({ name: topic, partitions, retentionUs })
-  return KafkaErrorCode.none
+  const segmentLimit = configs.find(({ name }) => /^segment\.(ms|bytes)$/.test(name))
+  if (cleanupPolicies.includes('compact') && segmentLimit !== undefined) {
+    warn(
+      `Log compaction is not available in the simulation, so a compacted topic cannot set ${segmentLimit.name}. Remove that setting.`,
+    )
+    return null
+  }
+  const expires = retentionMs >= 0 && cleanupPolicies.includes('delete')
+  return { retentionUs: expires ? retentionMs * 1000 : Number.POSITIVE_INFINITY, cleanupPolicies }
+}
+
+/** The offset that stands for the end of a partition. */
+const highWatermarkOffset = -1
+
+export function deleteRecords(
+  { broker }: KafkaBrokerContext,
+  { request, respond }: KafkaExchange<'deleteRecords'>,
+): void {
+  const partitions = request.partitions.map(({ topic, partition, offset }) => {
+    const refuse = (error: number) => ({ topic, partition, lowWatermark: -1, error })
+    const log = broker.core.logs.get(topic)
+    const stored = log?.partitions[partition]
+    if (!log || !stored) return refuse(KafkaErrorCode.unknownTopicOrPartition)
+    if (!log.cleanupPolicies.includes('delete')) return refuse(KafkaErrorCode.policyViolation)
+    const start = offset === highWatermarkOffset ? stored.end : offset
+    if (start < 0 || start > stored.end) return refuse(KafkaErrorCode.offsetOutOfRange)
+    broker.core.deleteRecordsBefore(log, partition, start)
+    const lowWatermark = stored.end - stored.records.length
+    return { topic, partition, lowWatermark, error: KafkaErrorCode.none }
+  })
+  respond({ partitions })
 }

@@ -11,6 +11,7 @@ import {
   encodeRecordBatch,
   type KafkaRecord,
   measureBatchBytes,
+  noProducer,
   toKafkaRecord,
 } from './record-batch.ts'
 
@@ -24,7 +25,7 @@ function readPartitions({ broker }: KafkaBrokerContext, request: KafkaRequest<'f
   const partitions = request.partitions.map(({ topic, partition, offset, maxBytes }) => {
     const stored = broker.core.logs.get(topic)?.partitions[partition]
     const records: KafkaRecord[] = []
-    const result = { topic, partition, offset, records, highWatermark: -1 }
+    const result = { topic, partition, offset, records, highWatermark: -1, logStartOffset: -1 }
     if (stored === undefined) return { ...result, error: KafkaErrorCode.unknownTopicOrPartition }
     const start = stored.end - stored.records.length
     if (offset < start || offset > stored.end)
@@ -42,7 +43,12 @@ function readPartitions({ broker }: KafkaBrokerContext, request: KafkaRequest<'f
       records.push(record)
       messages.push(message)
     }
-    return { ...result, highWatermark: stored.end, error: KafkaErrorCode.none }
+    return {
+      ...result,
+      highWatermark: stored.end,
+      logStartOffset: start,
+      error: KafkaErrorCode.none,
+    }
   })
   return { partitions, messages, totalBytes }
 }
@@ -74,8 +80,7 @@ export function fetchRecords(
       partitions: partitions.map((entry) => ({
         ...entry,
         lastStableOffset: entry.highWatermark,
-        abortedTransactionCount: 0,
-        batch: encodeRecordBatch(entry.offset, entry.records),
+        batch: encodeRecordBatch(entry.offset, { ...noProducer, records: entry.records }),
       })),
     }
     const duplicates = respond(response, origins)

@@ -14,13 +14,12 @@ import {
   getRecordHeaders,
   getRecordPayload,
   type KafkaRecord,
+  maxBatchBytes,
   measureRecordBytes,
   type ProducedBatch,
 } from './record-batch.ts'
 import { toText } from './wire-types.ts'
 
-/** Kafka's default for `message.max.bytes`. */
-const maxBatchBytes = 1_048_588
 /** Kafka recognizes the repetition of this many batches of each producer and partition. */
 const rememberedBatchCount = 5
 
@@ -37,10 +36,16 @@ interface AppendResult {
   readonly rows: readonly number[]
 }
 
+/** What the broker remembers of an idempotent producer in one partition. */
+interface ProducerState {
+  /** After an error, a producer can increase its epoch and number its records from 0 again. */
+  readonly epoch: number
+  readonly batches: readonly { first: number; end: number; offset: number }[]
+}
+
 export class RecordAppender {
   readonly #context: KafkaBrokerContext
-  /** The latest batches of each idempotent producer in each partition. */
-  readonly #recentBatches = new Map<string, { first: number; end: number; offset: number }[]>()
+  readonly #producers = new Map<string, ProducerState>()
   #producerCount = 0
 
   constructor(context: KafkaBrokerContext) {
@@ -83,16 +88,21 @@ export class RecordAppender {
         return { ...origin, row: rows[index] ?? origin.row, isConfirmation: true, detail }
       }),
     )
-    const partitions = results.map((result) => ({ ...result, logAppendTime: -1 }))
+    const partitions = results.map((result) => {
+      const stored = this.#context.broker.core.logs.get(result.topic)?.partitions[result.partition]
+      return { ...result, logStartOffset: stored ? stored.end - stored.records.length : -1 }
+    })
     exchange.respond(exchange.request.acks === 0 ? null : { partitions }, confirmations)
   }
 
-  #findError({ topic, partition, sizeBytes }: IncomingBatch, acks: number): number {
+  #findError({ topic, partition, sizeBytes, records }: IncomingBatch, acks: number): number {
     const { core, capacity } = this.#context.broker
+    const log = core.logs.get(topic)
     if (acks < -1 || acks > 1) return KafkaErrorCode.invalidRequiredAcks
-    if (core.logs.get(topic)?.partitions[partition] === undefined)
-      return KafkaErrorCode.unknownTopicOrPartition
+    if (log?.partitions[partition] === undefined) return KafkaErrorCode.unknownTopicOrPartition
     if (sizeBytes > maxBatchBytes) return KafkaErrorCode.messageTooLarge
+    if (log.cleanupPolicies.includes('compact') && records.some(({ key }) => key === null))
+      return KafkaErrorCode.invalidRecord
     return capacity?.findStorageRefusal(topic) ? KafkaErrorCode.storageError : KafkaErrorCode.none
   }
 
@@ -104,15 +114,20 @@ export class RecordAppender {
     if (producerId >= 0) {
       const key = `${producerId} ${formatPartition(batch)}`
       const end = first + records.length
-      const recent = this.#recentBatches.get(key) ?? []
+      const epoch = batch.producerEpoch
+      const known = this.#producers.get(key)
+      if (known !== undefined && epoch < known.epoch)
+        return { error: KafkaErrorCode.invalidProducerEpoch, offset: -1, rows: [] }
+      const recent = known?.epoch === epoch ? known.batches : []
       const earlier = recent.find((other) => other.first === first && other.end === end)
       if (earlier !== undefined) {
         const rows = origins.map((origin) => this.#discardRepetition(exchange, topic, origin))
         return { error, offset: earlier.offset, rows }
       }
-      if (recent.length > 0 && recent.at(-1)!.end !== first)
+      if (known !== undefined && first !== (recent.at(-1)?.end ?? 0))
         return { error: KafkaErrorCode.outOfOrderSequenceNumber, offset: -1, rows: [] }
-      this.#recentBatches.set(key, [...recent, { first, end, offset }].slice(-rememberedBatchCount))
+      const batches = [...recent, { first, end, offset }].slice(-rememberedBatchCount)
+      this.#producers.set(key, { epoch, batches })
     }
     const stored = { sizeBytes: batch.sizeBytes }
     const rows = records.map((record, i) =>

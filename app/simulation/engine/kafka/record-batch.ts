@@ -33,9 +33,17 @@ export interface KafkaRecord {
 export interface ProducedBatch {
   /** -1 unless the producer is idempotent. */
   readonly producerId: number
+  readonly producerEpoch: number
   readonly firstSequence: number
   readonly records: readonly KafkaRecord[]
 }
+
+export const noProducer = { producerId: -1, producerEpoch: -1, firstSequence: -1 }
+
+/** Kafka's default for `message.max.bytes`. */
+export const maxBatchBytes = 1_048_588
+/** The size of a batch up to its first record. Compression applies only to the rest. */
+export const batchHeaderBytes = 61
 
 const withLength = <Value>(lengthType: WireType<number>, type: WireType<Value>): WireType<Value> =>
   convert(
@@ -74,9 +82,11 @@ const batchType = struct({
 })
 
 export function decodeRecordBatch(batch: Uint8Array): ProducedBatch {
-  const { producerId, firstSequence, firstTimestamp, records } = decode(batchType, batch).body
+  const { body } = decode(batchType, batch)
+  const { producerId, producerEpoch, firstSequence, firstTimestamp, records } = body
   return {
     producerId,
+    producerEpoch,
     firstSequence,
     records: records.map(({ timestampDelta, key, value, headers }) => {
       return { timestamp: firstTimestamp + timestampDelta, key, value, headers }
@@ -84,10 +94,10 @@ export function decodeRecordBatch(batch: Uint8Array): ProducedBatch {
   }
 }
 
-/** The checksum stays 0, because a simulated socket corrupts nothing and kafkajs ignores it. */
+/** The checksum stays 0, because kafkajs ignores it. The listener adds it for outside clients. */
 export function encodeRecordBatch(
   firstOffset: number,
-  records: readonly KafkaRecord[],
+  { records, ...producer }: ProducedBatch,
 ): Uint8Array {
   if (records.length === 0) return new Uint8Array(0)
   const firstTimestamp = records[0]!.timestamp
@@ -99,9 +109,7 @@ export function encodeRecordBatch(
     lastOffsetDelta: records.length - 1,
     firstTimestamp,
     maxTimestamp: records.reduce((max, { timestamp }) => Math.max(max, timestamp), firstTimestamp),
-    producerId: -1,
-    producerEpoch: -1,
-    firstSequence: -1,
+    ...producer,
     records: records.map((record, offsetDelta) => {
       const timestampDelta = record.timestamp - firstTimestamp
       return { ...record, attributes: 0, timestampDelta, offsetDelta }
@@ -118,8 +126,6 @@ export const measureRecordBytes = ({ key, value, headers }: KafkaRecord): number
     (sum, header) => sum + 2 + (header.name?.length ?? 0) + (header.value?.length ?? 0),
     recordOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0),
   )
-
-const batchHeaderBytes = 61
 
 export const measureBatchBytes = (record: KafkaRecord): number =>
   record.batch?.sizeBytes ?? batchHeaderBytes + measureRecordBytes(record)

@@ -2,26 +2,45 @@
 import { fromUtf8, toByteString, toUtf8 } from '../sockets/utf8.ts'
 
 export class ByteReader {
+  /** The version of the API whose message is read. */
+  readonly version: number
   readonly #bytes: Uint8Array
   #position = 0
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, version = 0) {
     this.#bytes = bytes
+    this.version = version
+  }
+
+  get remainingBytes(): number {
+    return this.#bytes.length - this.#position
   }
 
   readByte(): number {
-    return this.#bytes[this.#position++]!
+    return this.#bytes[this.#advance(1)]!
   }
 
   readBytes(length: number): Uint8Array {
+    return this.#bytes.subarray(this.#advance(length), this.#position)
+  }
+
+  /** Returns the previous position. */
+  #advance(length: number): number {
+    if (!(length <= this.remainingBytes)) throw new RangeError('The message ends inside a field.')
     this.#position += length
-    return this.#bytes.subarray(this.#position - length, this.#position)
+    return this.#position - length
   }
 }
 
 export class ByteWriter {
+  /** The version of the API whose message is written. */
+  readonly version: number
   #bytes = new Uint8Array(128)
   #length = 0
+
+  constructor(version = 0) {
+    this.version = version
+  }
 
   writeByte(value: number): void {
     this.#reserve(1)
@@ -52,8 +71,9 @@ export interface WireType<Value> {
 }
 export type WireValue<Type> = Type extends WireType<infer Value> ? Value : never
 
-export const decode = <Value>(type: WireType<Value>, bytes: Uint8Array): Value =>
-  type.read(new ByteReader(bytes))
+/** Throws a RangeError if the bytes end too early. */
+export const decode = <Value>(type: WireType<Value>, bytes: Uint8Array, version = 0): Value =>
+  type.read(new ByteReader(bytes, version))
 
 export function encode<Value>(type: WireType<Value>, value: NoInfer<Value>): Uint8Array {
   const writer = new ByteWriter()
@@ -126,6 +146,30 @@ export const convert = <Stored, Value>(
   write: (writer, value) => type.write(writer, toStored(value)),
 })
 
+/** A field that earlier versions of its API lack. In those, it is read as `fallback`. */
+export const since = <Value>(
+  version: number,
+  type: WireType<Value>,
+  fallback: NoInfer<Value>,
+): WireType<Value> => ({
+  read: (reader) => (reader.version < version ? fallback : type.read(reader)),
+  write(writer, value) {
+    if (writer.version >= version) type.write(writer, value)
+  },
+})
+
+/** A field whose value is ignored when it is read, and always the same when it is written. */
+export const constant = <Value>(
+  type: WireType<Value>,
+  value: NoInfer<Value>,
+  firstVersion = 0,
+): WireType<undefined> =>
+  convert(
+    since(firstVersion, type, value),
+    () => undefined,
+    () => value,
+  )
+
 /** Bytes that are not UTF-8 become one character each. */
 export const toText = (value: Uint8Array): string => fromUtf8(value) ?? toByteString(value)
 
@@ -142,22 +186,41 @@ export const nullableString = convert(
 )
 export const string = convert(nullableString, (stored) => stored ?? '', String)
 
-/** A null array is read as an empty one. */
-export const array = <Item>(item: WireType<Item>, lengthType = int32): WireType<Item[]> => ({
+export const nullableArray = <Item>(
+  item: WireType<Item>,
+  lengthType = int32,
+): WireType<Item[] | null> => ({
   read(reader) {
+    const length = lengthType.read(reader)
+    if (length < 0) return null
     const items: Item[] = []
-    for (let left = lengthType.read(reader); left > 0; left--) items.push(item.read(reader))
+    while (items.length < length) items.push(item.read(reader))
     return items
   },
   write(writer, items) {
-    lengthType.write(writer, items.length)
-    for (const value of items) item.write(writer, value)
+    lengthType.write(writer, items?.length ?? -1)
+    for (const value of items ?? []) item.write(writer, value)
   },
 })
 
+/** A null array is read as an empty one. */
+export const array = <Item>(item: WireType<Item>, lengthType = int32): WireType<Item[]> =>
+  convert(
+    nullableArray(item, lengthType),
+    (stored) => stored ?? [],
+    (items) => items,
+  )
+
+/** The values of a structure's fields, except for the constant ones. */
+export type StructValue<Fields> = {
+  [Name in keyof Fields as WireValue<Fields[Name]> extends undefined ? never : Name]: WireValue<
+    Fields[Name]
+  >
+}
+
 export function struct<Fields extends Record<string, WireType<unknown>>>(
   fields: Fields,
-): WireType<{ [Name in keyof Fields]: WireValue<Fields[Name]> }> {
+): WireType<StructValue<Fields>> {
   const entries = Object.entries(fields)
   return {
     read(reader) {
@@ -166,7 +229,7 @@ export function struct<Fields extends Record<string, WireType<unknown>>>(
       return value as never
     },
     write(writer, value) {
-      for (const [name, type] of entries) type.write(writer, value[name])
+      for (const [name, type] of entries) type.write(writer, value[name as never])
     },
   }
 }

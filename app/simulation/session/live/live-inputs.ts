@@ -33,6 +33,7 @@ import type { InputSender } from '../inputs/input-sender.ts'
 import { formatRequestBody } from '../inputs/send-call.ts'
 import { openAmqpConnection } from './amqp-connection.ts'
 import { AnswerLog, type AnswerPlace, extendHash } from './answer-log.ts'
+import { KafkaConnection } from './kafka-connection.ts'
 import {
   addTraffic,
   describeSystem,
@@ -50,7 +51,9 @@ const connectors = {
   sql: openSqlConnection,
   redis: (context: ConnectionContext) => new RedisConnection(context),
   amqp: openAmqpConnection,
+  kafka: (context: ConnectionContext) => new KafkaConnection(context),
 }
+const isBrokerProtocol = (protocol: string): boolean => protocol === 'amqp' || protocol === 'kafka'
 /** The longest delay between retries that the verdicts allow for. */
 const recoveryMs = 60_000
 const maxBodyCharacters = 2_000
@@ -243,7 +246,7 @@ export class LiveInputs {
       if (input.kind === 'close') this.#hangUp(input.connection, '')
       else client.connection?.write(input)
     }
-    process?.activity.beginWait(client, process.instance, protocol !== 'amqp')
+    process?.activity.beginWait(client, process.instance, !isBrokerProtocol(protocol))
     if (process === undefined) apply()
     else process.run(apply)
   }
@@ -323,7 +326,7 @@ export class LiveInputs {
     const process = processId === undefined ? undefined : this.program?.find(processId)
     if (processId !== undefined && process === undefined) return
     const client: Client = { protocol, process, title: to, hash: 0 }
-    process?.activity.beginWait(client, process.instance, protocol !== 'amqp')
+    process?.activity.beginWait(client, process.instance, !isBrokerProtocol(protocol))
     if (protocol === 'sql') process?.activity.noteDatabaseConnection()
     this.#clients.set(id, client)
     this.#recordAnswer(index, 0, this.#locate(to))
@@ -351,7 +354,7 @@ export class LiveInputs {
         if (process !== undefined) return () => {}
         const input: UserInput = { kind: 'send', atMs: this.#sim.now / 1000, to, ...fields }
         const entry = this.#listInput(input)
-        if (protocol !== 'amqp') client.title = entry.title
+        if (!isBrokerProtocol(protocol)) client.title = entry.title
         this.#sender.begin({ input, event: 0 })
         return (status, body = '') => this.#update({ ...entry, status, body })
       },

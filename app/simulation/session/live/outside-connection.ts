@@ -21,7 +21,7 @@ export interface ConnectionContext {
   readonly options?: string | undefined
   /** Sends a message to the client. */
   emit(message: object): void
-  /** Ends the connection from the side of the lab. `code` is the SQLSTATE of the reason. */
+  /** Ends the connection from the side of the lab. `code` is an SQLSTATE or a socket error. */
   hangUp(reason: string, code?: string): void
   /** Starts a request with the next row. The returned function records its outcome. */
   begin(

@@ -18,6 +18,8 @@ export class ProgramActivity {
   /** Whether any process has received a request or a message. */
   hasReceivedWork = false
   readonly stepNames = new ProgramStepNames()
+  /** Whether a consumer group of the program has partitions that still wait for their reader. */
+  isRebalancing = (): boolean => false
   readonly #sim: Simulation
   readonly #instances: ServiceInstance[] = []
   readonly #waits = new Map<object, Wait>()
@@ -123,6 +125,11 @@ export class ProgramActivity {
     return this.#instances.filter(({ alive }) => alive)
   }
 
+  /** Whether a process has ended or is paused, so that its consumer group has to wait for it. */
+  get hasAbsentProcess(): boolean {
+    return this.#instances.some(({ alive, paused }) => !alive || paused)
+  }
+
   #hasLostConnection(instance: ServiceInstance): boolean {
     return this.#lostServers.get(instance)!.size > 0
   }
@@ -130,6 +137,7 @@ export class ProgramActivity {
   /** The time from which the program counts as finished, unless it does more. */
   get quietAtUs(): number {
     if (this.#listRunning().some(({ paused }) => paused)) return Number.POSITIVE_INFINITY
+    if (this.isRebalancing()) return Number.POSITIVE_INFINITY
     const isReconnecting = this.#listRunning().some((it) => this.#hasLostConnection(it))
     const { quietMs, reconnectMs } = programLimits
     return this.#progressUs + 1000 * (isReconnecting ? reconnectMs : quietMs)

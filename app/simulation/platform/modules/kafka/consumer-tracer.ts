@@ -22,7 +22,7 @@ type Handler = (input: HandlerInput) => unknown
 /** How often each group has received a record, across all instances of a run. */
 const attemptCounts = new WeakMap<QueuedMessage, Map<string, number>>()
 
-function countAttempt(message: QueuedMessage, groupId: string): number {
+export function countAttempt(message: QueuedMessage, groupId: string): number {
   const counts = attemptCounts.get(message) ?? new Map<string, number>()
   attemptCounts.set(message, counts.set(groupId, (counts.get(groupId) ?? 0) + 1))
   return counts.get(groupId)!

@@ -1,5 +1,5 @@
 /**
- * Records the requests of one kafkajs connection as the rows that the SDK's messages have. A record
+ * Records the requests of one Kafka connection as the rows that the SDK's messages have. A record
  * or a committed offset gets its row, and is a crash point, when it leaves the process.
  */
 import { EventKind } from '../../../../model/trace/format.ts'
@@ -10,7 +10,8 @@ import {
   type PacketOrigin,
   type ProduceOutcome,
 } from '../../../engine/kafka/exchange-types.ts'
-import { decodeKafkaCall, type KafkaCall } from '../../../engine/kafka/kafka-apis.ts'
+import type { TopicPartition } from '../../../engine/kafka/kafka-apis.ts'
+import { decodeKafkaCall, type KafkaCall } from '../../../engine/kafka/kafka-frames.ts'
 import {
   decodeRecordBatch,
   getRecordPayload,
@@ -28,11 +29,21 @@ import { ConsumerTracer } from './consumer-tracer.ts'
 
 const noBytes = new Uint8Array(0)
 
+/** Records what a client does with the records that it has fetched. */
+export interface FetchedRecordTracer {
+  addRecord(record: FetchedRecord): void
+  findRecord(target: TopicPartition, offset: number): FetchedRecord | undefined
+  /** If this is absent, every commit is a crash point. */
+  coversNewRecords?(groupId: string, commit: TopicPartition & { offset: number }): boolean
+  /** Called when a commit leaves the process. */
+  onCommit?(groupId: string, commit: TopicPartition & { offset: number }): void
+}
+
 /** What the connections of one instance share. */
 interface ClientTrace {
   readonly context: BuiltinModuleContext
   readonly rows: MessageRowRecorder
-  readonly consumers: ConsumerTracer
+  readonly consumers: FetchedRecordTracer
 }
 
 export function createKafkaSocketModule(context: BuiltinModuleContext): object {
@@ -45,7 +56,7 @@ export function createKafkaSocketModule(context: BuiltinModuleContext): object {
   }
 }
 
-class KafkaTracer implements ProtocolTracer {
+export class KafkaTracer implements ProtocolTracer {
   readonly #client: ClientTrace
   readonly #socket: ClientSocket
   /** The records that wait for their response, by their `publish` row. */
@@ -114,7 +125,8 @@ class KafkaTracer implements ProtocolTracer {
     const entries = request.partitions.flatMap(({ topic, batch }) =>
       decodeRecordBatch(batch).records.map((record) => ({ topic, record })),
     )
-    this.#writeEach('publish', entries, bytes, origin, ({ topic, record }) => {
+    const point = { name: 'publish', entries }
+    this.#writeEach(point, entries, bytes, origin, ({ topic, record }) => {
       const { row: parent, request: id } = origin
       const row = rows.record(EventKind.publish, topic, line, parent, id, isUnconfirmed)
       context.sim.payload(getRecordPayload(record))
@@ -130,24 +142,27 @@ class KafkaTracer implements ProtocolTracer {
   #commit({ request }: KafkaCall<'offsetCommit'>, bytes: Uint8Array, origin: PacketOrigin): void {
     const { rows, consumers } = this.#client
     const { line } = asyncContext
-    this.#writeEach('commitOffset', request.partitions, bytes, origin, (entry) => {
-      const name = formatPartition(entry, request.groupId)
+    const { groupId, partitions } = request
+    const entries = partitions.filter((it) => consumers.coversNewRecords?.(groupId, it) ?? true)
+    this.#writeEach({ name: 'commitOffset', entries }, partitions, bytes, origin, (entry) => {
+      const name = formatPartition(entry, groupId)
       const id = consumers.findRecord(entry, entry.offset - 1)?.message.request ?? origin.request
+      consumers.onCommit?.(groupId, entry)
       const row = rows.record(EventKind.commitOffset, name, line, origin.row, id, entry.offset)
       return { row, request: id }
     })
   }
 
-  /** Counts a crash point for each entry. The request leaves the process whole or not at all. */
+  /** Counts each of `point.entries`. The request leaves the process whole or not at all. */
   #writeEach<Entry extends { topic: string }>(
-    point: string,
+    point: { readonly name: string; readonly entries: readonly Entry[] },
     entries: readonly Entry[],
     bytes: Uint8Array,
     origin: PacketOrigin,
     recordEntry: (entry: Entry) => PacketOrigin,
   ): void {
-    const topics = entries.map(({ topic }) => topic)
-    this.#client.rows.sendAtCrashPoints(point, topics, () => {
+    const topics = point.entries.map(({ topic }) => topic)
+    this.#client.rows.sendAtCrashPoints(point.name, topics, () => {
       if (entries.length === 0) this.#socket.write({ ...origin, bytes })
       for (const [index, entry] of entries.entries()) {
         const packet = { ...origin, ...recordEntry(entry), name: entry.topic }
