@@ -70,7 +70,10 @@ export class LiveRuns {
     return this.#runs.adopt(caller, () => {
       const name = createRecordingName(spec.lab.id)
       const saver = new RecordingSaver({
-        file: new RecordingFile(name, (text) => this.#storage.save(name, text)),
+        file: new RecordingFile(name, async (text) => {
+          await this.#storage.save(name, text)
+          caller.emit('live', { run: live.id, isSaved: true })
+        }),
         lab,
         beforeSave: (_, replay) => this.#storage.trustCode(replay),
         onProblem: (message) => live.notify(message),

@@ -9,6 +9,8 @@ export interface LiveEvent {
   readonly run: number
   readonly access?: LiveAccess
   readonly activity?: readonly LiveActivity[]
+  /** Set when the recording of a run that is still going has been written. */
+  readonly isSaved?: true
   /** The settings with which an ordinary run repeats the live one. */
   readonly ended?: {
     readonly knobs: RunSpec['knobs']

@@ -89,6 +89,21 @@ test('repeated reads share a row, and quitting saves the recording', async ({ or
   expect(readFileSync(path.join(replays, saved[0]!), 'utf8')).toContain('mine-1')
 })
 
+test('a reload ends the live run, and says once where its recording is', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox?variant=pattern&layout=explore')
+  const goLive = page.getByRole('button', { name: 'Go live' })
+  const notice = page.getByText('It is saved under Tools › Runs › Pinned runs')
+  await goLive.click()
+  const command = await page.locator('.live-command pre').first().innerText()
+  expect(await runShell(command)).toContain('201 Created')
+  await page.waitForFunction(() => sessionStorage.length > 0)
+  await page.reload()
+  await expect(notice).toBeVisible()
+  await page.reload()
+  await goLive.waitFor()
+  await expect(notice).toBeHidden()
+})
+
 desktopTest('the recording survives a killed app, and opens again', async ({ orrery }) => {
   const address = '#transactional-outbox?variant=pattern&layout=explore'
   const killed = await orrery.open(address)

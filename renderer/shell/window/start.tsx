@@ -44,7 +44,7 @@ import {
 } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { watchInputs } from '../../workspace/inputs/watch-inputs.ts'
-import { watchLiveRuns } from '../../workspace/live/live-store.ts'
+import { notifyOfInterruptedLiveRun, watchLiveRuns } from '../../workspace/live/live-store.ts'
 import { listenForFileDrops } from '../../workspace/replay/drag-and-drop.ts'
 import { openReplay } from '../../workspace/replay/open-replay.ts'
 import { dismissReplayOnNavigation } from '../../workspace/replay/replay-status.ts'
@@ -115,6 +115,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   autosaveLastRun()
   watchInputs()
   watchLiveRuns()
+  void appearanceReady.then(notifyOfInterruptedLiveRun)
   notifyOfUntriggeredFaults()
   listenForFileDrops()
   // This must precede the first paint. Otherwise, the home page would flash and start its demo run.

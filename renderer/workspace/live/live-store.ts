@@ -121,7 +121,12 @@ async function showRecording({ knobs, faults }: NonNullable<LiveEvent['ended']>)
   if (event !== undefined) openInTrace(event)
 }
 
-function receive({ run, access, activity, ended }: LiveEvent): void {
+/** Marks a saved run whose end the page has not seen, because a reload ends a live run. */
+const interruptedKey = 'savedLiveRun'
+
+function receive({ run, access, activity, isSaved, ended }: LiveEvent): void {
+  if (isSaved) sessionStorage.setItem(interruptedKey, 'true')
+  if (ended) sessionStorage.removeItem(interruptedKey)
   const isDisplayed = run === runStore.state.run
   if (ended?.reason) showNotice(ended.reason, { isPersistent: true })
   else if (ended?.isSaved && !isDisplayed) showNotice(t('live.saved'))
@@ -135,6 +140,12 @@ function receive({ run, access, activity, ended }: LiveEvent): void {
     liveStore.set({ mainRequest, activity: [...merged.values()].slice(-maxListedActivity) })
   }
   if (ended) void showRecording(ended)
+}
+
+/** Call this once, after the UI strings have loaded. */
+export function notifyOfInterruptedLiveRun(): void {
+  if (sessionStorage.getItem(interruptedKey)) showNotice(t('live.saved'), { isPersistent: true })
+  sessionStorage.removeItem(interruptedKey)
 }
 
 /** Call this once. */
