@@ -111,3 +111,18 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
     expect(await findAxeViolations(page, { within: '.trace-view' })).toEqual([])
   })
 })
+
+test("the shop's map stays legible next to Data and the open timeline", async ({ orrery }) => {
+  const page = await orrery.open('#reference-shop?layout=explore', {
+    viewport: { width: 1366, height: 768 },
+  })
+  const panes = new AppPageObject(page)
+  await panes.waitForRunEnd()
+  await page.getByRole('button', { name: 'Map', exact: true }).click()
+  await panes.show('Data')
+  await page.getByRole('button', { name: 'Timeline', exact: true }).click()
+  await expect(panes.timeBar).toBeVisible()
+  const sheet = page.locator('.map-sheet')
+  await expect.poll(() => sheet.evaluate((it) => it.currentCSSZoom)).toBeGreaterThan(0.75)
+  for (const card of await sheet.getByRole('option').all()) await expect(card).toBeInViewport()
+})

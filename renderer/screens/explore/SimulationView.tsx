@@ -49,6 +49,9 @@ const figurePx = { width: 760, height: 510 }
 /** In a shorter view, the editor and the result panel take the space of the timeline. */
 const minHeightWithTimelinePx = 780
 
+/** The map of this many services is legible only in the space that a figure has. */
+const largeSystemServiceCount = 10
+
 const sideViews: readonly RunView[] = ['tables', 'checks']
 const tabbedViews = {
   one: ['code', 'trace', 'tables', 'charts', 'checks', 'log', 'compare'],
@@ -73,6 +76,11 @@ export function SimulationView({
   const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const isCodeMaximized = useStore(panesStore, (state) => state.isCodeMaximized)
   const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
+  const isLargeSystem = useStore(
+    labStore,
+    ({ contents }) =>
+      (contents?.summary.description?.services.length ?? 0) >= largeSystemServiceCount,
+  )
   // The diagram of a design needs the whole height, so it shares a pane with the code.
   const mapViews: readonly RunView[] = isChallenge && !isCodeMaximized ? ['map'] : []
   // The map gets about half of the height that the toolbars and the timeline leave.
@@ -116,7 +124,7 @@ export function SimulationView({
           />
         ) : panes === 'beside' ? (
           <Columns
-            needsWidePicture={showsFigure || isChallenge}
+            needsWidePicture={showsFigure || isChallenge || isLargeSystem}
             needsWholeHeight={needsWholeHeight}
             isShort={heightPx < minHeightWithTimelinePx}
           />
