@@ -40,6 +40,16 @@ test('the check of a new lab passes, and fails if the worker loses an order', as
   expect(failed.checks[0]!.witness?.because).toBe('order-3 was accepted, but never stored.')
 }, 60_000)
 
+test('a new lab has no unhandled error if its broker or its database crashes', async () => {
+  const definition = blankLabFiles['lab.ts']!.replace('untilMs: 2_000', 'count: 1')
+  const lab = { id: 'my-lab', files: { ...blankLabFiles, 'lab.ts': definition } }
+  const base = { lab, variant: 'pattern', scenario: 'steady', seed: 1, knobs: {} }
+  const { result } = await supervisor.sweep({ base, mode: 'crash-points', seeds: 1 }).done
+  expect(result).toMatchObject({ violations: 0, error: null })
+  expect(result.schedules).toBeGreaterThan(10)
+  expect(result.warnings ?? []).toEqual([])
+}, 120_000)
+
 test('every example of a check holds', async () => {
   const source = `import { ${checks} } from 'orrery'\nexport default [${checks.map(readExample)}]`
   const result = await run({ 'checks.ts': source })

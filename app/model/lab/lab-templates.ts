@@ -72,6 +72,8 @@ import amqp from 'amqplib'
 import { Hono } from 'hono'
 
 const connection = await amqp.connect(process.env.AMQP_URL!)
+// An error event without a listener ends the process.
+connection.on('error', console.error)
 const channel = await connection.createConfirmChannel()
 // Without its channel, the service exits and is restarted.
 channel.on('close', () => process.exit(1))
@@ -103,6 +105,8 @@ pool.on('error', console.error)
 await pool.query('create table if not exists orders (id text primary key, item text not null)')
 
 const connection = await amqp.connect(process.env.AMQP_URL!)
+// An error event without a listener ends the process.
+connection.on('error', console.error)
 const channel = await connection.createChannel()
 // Without its channel, the service exits and is restarted.
 channel.on('close', () => process.exit(1))
