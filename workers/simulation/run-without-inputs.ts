@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { getCheckId } from '../../app/model/lab/check-ids.ts'
 import {
+  hasAddedTraffic,
   hasInputSettings,
   hasScenarioTraffic,
   noInputs,
@@ -185,6 +186,7 @@ export async function describeInputEffects(
     outcome,
     baseline: baseline?.checks ?? [],
     hasTraffic: hasScenarioTraffic(inputSettings),
+    hasAddedTraffic: hasAddedTraffic(inputSettings),
     // For a live run, `live.json` declares which checks hold for any requests.
     isDeclared: definition.requestRules !== undefined || live !== undefined,
     excuses: await findExcuses(subject, outcome),

@@ -46,6 +46,10 @@ export const hasInputSettings = (source: InputSettings): boolean =>
 export const hasScenarioTraffic = ({ withoutTraffic, liveRecording }: InputSettings): boolean =>
   !withoutTraffic && (liveRecording === undefined || liveRecording.program !== undefined)
 
+/** Whether the user added the scenario's loads while the run was live. */
+export const hasAddedTraffic = ({ liveRecording }: InputSettings): boolean =>
+  liveRecording?.inputs.some(({ kind }) => kind === 'traffic') ?? false
+
 /** Reads the `faults` of a released format or call. */
 export function splitFaultList(
   list: readonly FaultListEntry[] = [],

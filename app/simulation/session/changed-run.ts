@@ -2,7 +2,7 @@
 import { getCheckId } from '../../model/lab/check-ids.ts'
 import type { CodeChanges } from '../../model/lab/code-changes.ts'
 import type { ReplacedName } from '../../model/lab/replaced-names.ts'
-import { hasScenarioTraffic } from '../../model/protocol/input-settings.ts'
+import { hasAddedTraffic, hasScenarioTraffic } from '../../model/protocol/input-settings.ts'
 import type { CheckResult } from '../../model/protocol/run-types.ts'
 import type {
   Check,
@@ -245,6 +245,10 @@ export class ChangedRun {
     const result = evaluateCheck(check, { ...this.#context, view: watched })
     if (result === null) return null
     const isConclusive = result.judged && (!result.held || (hasInput && hasData))
-    return isConclusive ? result : createUnevaluatedResult(check, this.#context, nothingToJudge)
+    if (isConclusive) return result
+    if (!hasAddedTraffic(this.#changes.settings))
+      return createUnevaluatedResult(check, this.#context, nothingToJudge)
+    const reason = 'this live run produced none of the data that this requirement reads'
+    return result.judged ? createUnevaluatedResult(check, this.#context, reason) : result
   }
 }

@@ -51,6 +51,8 @@ export interface InputComparison {
   readonly outcome: Pick<FinishedRunOutcome, 'checks' | 'inputs' | 'events'>
   readonly baseline: readonly CheckResult[]
   readonly hasTraffic: boolean
+  /** True for a live run to which the traffic was added. Its baseline has none. */
+  readonly hasAddedTraffic?: boolean
   /** False if the lab declares nothing about inputs, so its checks may not understand them. */
   readonly isDeclared: boolean
   /** Has an entry for each failed check that declares one of this run's inputs as unjudgeable. */
@@ -102,6 +104,7 @@ export function attributeChecksToInputs(comparison: InputComparison): CheckResul
   function attribute(check: CheckResult): CheckResult {
     const before = baseline.find(({ id }) => id === check.id)
     if (before !== undefined && isCheckViolated(before)) {
+      if (comparison.hasAddedTraffic) return check
       if (!hasTraffic) return check.judged ? withhold(check, nothingToJudge) : check
       return isCheckViolated(check) ? check : keepFailure(before)
     }
