@@ -45,6 +45,32 @@ export function renameServiceReferences(
   return replaceRanges(source, replacements)
 }
 
+/** The events whose target is a service or an instance. */
+const serviceEvents =
+  'launch|drain|stop|crash|restart|(?:un)?pause|(?:un)?slow|skew|partition|heal|start|commitOffset|assign|commit'
+
+/**
+ * Renames a service in a lesson or in cards: in code spans, event links, table lines, and the file
+ * names of excerpts. Prose stays as it is, because it can use the word in another sense.
+ */
+export function renameServiceInMarkdown(source: string, name: string, newName: string): string {
+  const contexts: readonly [before: string, after: string][] = [
+    ['(?<!`)`(?:[\\w-]+/)?', '(?:#\\d+|(?:@[\\w-]+)?\\.ts)?`(?!`)'],
+    [`@(?:[^\\s)"]*/)?(?:${serviceEvents}):(?:database/)?`, '[#,\\s)"]'],
+    ['@(?:[^\\s)"]*/)?(?:call|answer|status):', '\\.'],
+    ['^\\{.*\\bservice="', '[#"]'],
+    ['^```.*\\bfile="(?:[\\w-]+/)?', '(?:@[\\w-]+)?\\.ts"'],
+  ]
+  return contexts.reduce(
+    (text, [before, after]) =>
+      text.replace(
+        new RegExp(`(${before})${name}(?=${after})`, 'gm'),
+        (_, start) => start + newName,
+      ),
+    source,
+  )
+}
+
 /** Resolves a relative import to a path within `services/` or a variant's folder. */
 function resolveImport(importer: string, specifier: string): string {
   return listImportTargets(importer.slice(importer.indexOf('/') + 1), specifier)[0]!

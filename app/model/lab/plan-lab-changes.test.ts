@@ -85,6 +85,19 @@ test('renames a service where a string must name it, and lists the other uses', 
   ])
 })
 
+test('renames a service in the lesson, but not a word or a table with its name', () => {
+  const write = (
+    name: string,
+  ): string => `The \`${name}\` in \`${name}.ts\` stores a shard of \`shards\`.
+It [crashes](@calm/naive/crash:${name}#1,2), [answers](@answer:${name}.get), and [writes](@insert:shard).
+{table service="${name}" name="shard"}
+\`\`\`ts file="naive/${name}.ts" from="shard"
+\`\`\``
+  const { changes } = planRenameService({ ...files, 'note.md': write('shard') }, 'shard', 'store')
+  expect(changes['note.md']).toBe(write('store'))
+  expect(planRenameService(blankLabFiles, 'api', 'front').changes['note.md']).not.toContain('api')
+})
+
 test('deletes a service with its comment, its versions, and its files in variants', () => {
   const router = planDeleteService(files, 'router')
   expect(router.changes['lab.ts']).toContain('  services: {\n    shard: {}')

@@ -16,6 +16,7 @@ import {
   findModuleImports,
   findNameReferences,
   type LabFileLine,
+  renameServiceInMarkdown,
   renameServiceReferences,
   updateModuleImports,
 } from './name-references.ts'
@@ -105,10 +106,14 @@ export function planSetReplicas(files: LabFileMap, name: string, count: number):
 
 export function planRenameService(files: LabFileMap, name: string, newName: string): LabChangePlan {
   const pattern = getServicePathPattern(name)
+  const renameIn = (path: string, text: string): string => {
+    if (path.endsWith('.md')) return renameServiceInMarkdown(text, name, newName)
+    return path.endsWith('.ts') ? renameServiceReferences(path, text, name, newName) : text
+  }
   const after: LabFileMap = Object.fromEntries(
     Object.entries(files).map(([path, text]) => [
       path.replace(pattern, `$1${newName}$2`),
-      path.endsWith('.ts') ? renameServiceReferences(path, text, name, newName) : text,
+      renameIn(path, text),
     ]),
   )
   const manualEdit = { action: 'rename', section: 'services', key: name, code: newName } as const
