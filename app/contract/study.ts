@@ -39,6 +39,11 @@ const review = createTitledObjectSchema('Review', {
   grade: z.union([z.literal(1), z.literal(2), z.literal(3), z.literal(4)]),
   at: z.iso.datetime(),
 })
+const reviewTable = createTitledObjectSchema('ReviewTable', {
+  cards: z.array(review.pick({ lab: true, question: true, id: true })),
+  /** One line for each review, with the index of its card, its grade, and its time. */
+  lines: z.string(),
+})
 const question = z.string().min(1).max(1_000)
 const card = createTitledObjectSchema('StudyCard', {
   lab: labIdSchema,
@@ -118,7 +123,7 @@ export type RehearsalSummary = z.infer<typeof rehearsalSummary>
 export const studyMethods = {
   study: {
     params: z.strictObject({}),
-    result: z.object({ cards: z.array(card), reviews: z.array(review) }),
+    result: z.object({ cards: z.array(card), reviews: reviewTable }),
     says: 'Returns the cards of all labs, the user’s custom cards, and all reviews, each with the current question of its card.',
   },
   studyResults: {

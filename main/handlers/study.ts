@@ -1,6 +1,7 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { StudyCard, studyMethods } from '../../app/contract/study.ts'
 import { followCardEdits, isSameCustomCard } from '../../app/progress/study/custom-cards.ts'
+import { packReviews } from '../../app/progress/study/review-table.ts'
 import { getStudyCardKey, isSameReview } from '../../app/progress/study/spaced-repetition.ts'
 import { isCardRunOutdated } from '../labs/card-runs.ts'
 import type { LabService, LabServiceOptions } from '../labs/lab-service.ts'
@@ -19,13 +20,20 @@ export const createStudyHandlers = (
   { cards, reviews, interviews }: StudyStore,
   { files }: LabServiceOptions,
 ): Pick<ApiHandlers, keyof typeof studyMethods> => ({
-  study: async () => ({
-    cards: [
-      ...(await labService.study.listCards()),
-      ...(await Promise.all(cards.all().map((card) => resolveCard(labService, card)))),
-    ],
-    reviews: followCardEdits(await labService.study.resolveReviews(reviews.all()), cards.all()),
-  }),
+  study: async () => {
+    const { cards: reviewed, lines } = packReviews(reviews.all())
+    const custom = cards.all()
+    return {
+      cards: [
+        ...(await labService.study.listCards()),
+        ...(await Promise.all(custom.map((card) => resolveCard(labService, card)))),
+      ],
+      reviews: {
+        cards: followCardEdits(await labService.study.resolveReviews(reviewed), custom),
+        lines,
+      },
+    }
+  },
   studyResults: async () => ({
     // An answer that is still being saved must count.
     missed: await labService.runSerially(() => labService.study.listMissedPredictions()),

@@ -8,10 +8,8 @@ import type { LessonAnswer, ReviewMaterial, StudyCard } from '../../app/contract
 import { addReleasedQuestions, createReviewResolver } from '../../app/progress/ids/card-history.ts'
 import { SavedAnswerResolver } from '../../app/progress/ids/saved-answers.ts'
 import { isWrongAnswer, listMissedPredictions } from '../../app/progress/study/lesson-highlights.ts'
-import {
-  type FlashcardReview,
-  stripQuestionLinks,
-} from '../../app/progress/study/spaced-repetition.ts'
+import type { ReviewedCard } from '../../app/progress/study/review-table.ts'
+import { stripQuestionLinks } from '../../app/progress/study/spaced-repetition.ts'
 import type { ProgressFiles } from '../storage/progress.ts'
 import type { LabRepository } from './lab-repository.ts'
 
@@ -73,7 +71,7 @@ export class StudyHistory {
   }
 
   /** Gives each review the current question of its card. */
-  async resolveReviews(reviews: readonly FlashcardReview[]): Promise<FlashcardReview[]> {
+  async resolveReviews(reviews: readonly ReviewedCard[]): Promise<ReviewedCard[]> {
     const resolvers = new Map<string, ReturnType<typeof createReviewResolver>>()
     for (const id of new Set(reviews.map(({ lab }) => lab))) {
       const cards = (await this.#readTexts(id))?.cards ?? []

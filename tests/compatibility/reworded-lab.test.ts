@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api.ts'
 import { findStoredCheckResult } from '../../app/model/lab/check-ids.ts'
 import { formatAnkiExport } from '../../app/progress/study/anki.ts'
+import { unpackReviews } from '../../app/progress/study/review-table.ts'
 import { getCardHistories, getStudyCardKey } from '../../app/progress/study/spaced-repetition.ts'
 import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
 import { startBackend } from '../../main/start-backend.ts'
@@ -85,7 +86,8 @@ function startApp(dataFolder = createDataFolder()) {
 
 test('reviews, due dates, Anki GUIDs, answers, and custom cards carry over', async () => {
   const { app, call, readFile } = startApp()
-  const { cards, reviews } = await call('study', {})
+  const { cards, reviews: table } = await call('study', {})
+  const reviews = unpackReviews(table)
   expect(reviews.map(({ question }) => question)).toEqual([
     'Question 0?',
     'Question 1?',
@@ -121,8 +123,9 @@ test('new reviews and answers are stored under their IDs', async () => {
   const { app, call, dataFolder, readFile } = startApp()
   const review = { lab: 'retry', grade: 2, at: '2026-12-27T10:00:00.000Z' } as const
   await call('addReview', { ...review, id: retryIds.cards[2]!.id, question: 'A draft wording?' })
-  expect((await call('study', {})).reviews.at(-1)?.question).toBe('Question 2?')
-  for (const shown of (await call('study', {})).reviews.slice(-2)) await call('undoReview', shown)
+  const edited = unpackReviews((await call('study', {})).reviews)
+  expect(edited.at(-1)?.question).toBe('Question 2?')
+  for (const shown of edited.slice(-2)) await call('undoReview', shown)
   expect(readFile('reviews.jsonl')).not.toContain('A draft wording?')
 
   const question = 'Which service receives the event?'

@@ -8,6 +8,7 @@ import type { LessonAnswer } from '../../app/contract/study.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
+import { unpackReviews } from '../../app/progress/study/review-table.ts'
 
 interface StoredFile {
   readonly client: ApiClient
@@ -252,7 +253,8 @@ const checks: readonly (readonly [pattern: string, check: FileCheck])[] = [
   [
     'reviews.jsonl',
     async ({ client, text }) => {
-      const { cards, reviews } = await client.study({})
+      const { cards, reviews: table } = await client.study({})
+      const reviews = unpackReviews(table)
       const stored = parseLines(text).map(({ lab, grade, at }) => ({ lab, grade, at }))
       expect(reviews).toMatchObject(stored)
       // Each review has the current wording of its card.

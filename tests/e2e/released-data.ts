@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { type ApiClient, type ApiTransport, createApiClient } from '../../app/contract/client.ts'
+import { unpackReviews } from '../../app/progress/study/review-table.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -36,7 +37,8 @@ const connect = (page: Page): ApiClient =>
 
 async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promise<void> {
   const countLines = (file: string) => stored[file]?.trim().split('\n').length ?? 0
-  const { reviews, cards } = await client.study()
+  const { reviews: table, cards } = await client.study()
+  const reviews = unpackReviews(table)
   expect(reviews).toHaveLength(countLines('reviews.jsonl'))
   expect(cards.filter(({ run, source }) => run ?? source)).toHaveLength(countLines('cards.jsonl'))
   expect((await client.listMarks()).marks).toHaveLength(countLines('marks.jsonl'))

@@ -1,6 +1,7 @@
 /** Connects stored reviews and exported Anki notes to the current wording of a lab's cards. */
 import type { AuthoredFlashcard } from '../../model/lab/parse-flashcards.ts'
-import { type FlashcardReview, stripQuestionLinks } from '../study/spaced-repetition.ts'
+import type { ReviewedCard } from '../study/review-table.ts'
+import { stripQuestionLinks } from '../study/spaced-repetition.ts'
 import { findReleasedItem, findStoredItem, type ReleasedItem } from './released-ids.ts'
 
 export const listCardItems = (cards: readonly AuthoredFlashcard[]) =>
@@ -25,7 +26,7 @@ export function addReleasedQuestions(
 export function createReviewResolver(
   cards: readonly AuthoredFlashcard[],
   table: readonly ReleasedItem[],
-): (review: FlashcardReview) => FlashcardReview {
+): <Review extends ReviewedCard>(review: Review) => Review {
   const items = listCardItems(cards)
   return (review) => {
     const text = stripQuestionLinks(review.question)

@@ -1,6 +1,7 @@
 /** Connects the user's own cards to their earlier wordings. */
 import type { StudyCard } from '../../contract/study.ts'
-import { type FlashcardReview, getStudyCardKey } from './spaced-repetition.ts'
+import type { ReviewedCard } from './review-table.ts'
+import { getStudyCardKey } from './spaced-repetition.ts'
 
 /** Returns whether `saved` is `stored` or an edit of it. A card gets its ID with its first edit. */
 export function isSameCustomCard(stored: StudyCard, saved: StudyCard): boolean {
@@ -10,10 +11,10 @@ export function isSameCustomCard(stored: StudyCard, saved: StudyCard): boolean {
 }
 
 /** Gives the reviews of edited custom cards their current questions. */
-export function followCardEdits(
-  reviews: FlashcardReview[],
+export function followCardEdits<Review extends ReviewedCard>(
+  reviews: Review[],
   cards: readonly StudyCard[],
-): FlashcardReview[] {
+): Review[] {
   const edited = cards.filter(({ id }) => id !== undefined)
   if (edited.length === 0) return reviews
   const byId = new Map(edited.map((card) => [card.id, card]))

@@ -1,3 +1,4 @@
+import { type Card, createEmptyCard, fsrs } from 'ts-fsrs'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import {
   computeReviewIntervals,
@@ -176,4 +177,25 @@ test('a new card that is rated Good returns on the next day', () => {
   expect(computeReviewIntervals(undefined, noon)[3]).toBe(day)
   expect(listDue([card('a')], reviews, noon + day / 2)).toEqual([])
   expect(listDue([card('a')], reviews, noon + day * 0.75)).toEqual(['a'])
+})
+
+test('replaying a history gives the memory that scheduling each review would', () => {
+  const scheduler = fsrs({ enable_fuzz: false })
+  const gapsInDays = [0, 1, 0, 9, 40]
+  // The digits of the number in base 4 are the grades.
+  for (let number = 0; number < 4 ** 5; number++) {
+    let at = new Date('2026-04-10T12:00')
+    let expected: Card = createEmptyCard(at)
+    const reviews = gapsInDays.map((days, index) => {
+      const grade = (((number >> (2 * index)) & 3) + 1) as 1 | 2 | 3 | 4
+      at = new Date(at.getTime() + days * 86_400_000)
+      expected = scheduler.next(expected, at, grade).card
+      return { lab: 'retry', question: 'a', grade, at: at.toISOString() }
+    })
+    const { stability, difficulty, state, learning_steps, due, scheduled_days: days } = expected
+    expect(getCardHistories(reviews).get('retry a')!.memory).toMatchObject({
+      ...{ stability, difficulty, state, learning_steps, reps: 5, lapses: expected.lapses },
+      ...(days > 0 && { due }),
+    })
+  }
 })

@@ -1,5 +1,5 @@
 /** Schedules card reviews by applying the FSRS algorithm to the review history. */
-import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating } from 'ts-fsrs'
+import { createEmptyCard, fsrs, type Card as Memory, type Grade as Rating, State } from 'ts-fsrs'
 
 /** The grades are forgotten, hard, good, and easy. */
 export type ReviewGrade = 1 | 2 | 3 | 4
@@ -34,15 +34,58 @@ export function getStudyCardKey(card: CardName): string {
   return key
 }
 
+/** A card's memory without its schedule, which later reviews do not depend on. */
+type Strength = Omit<Memory, 'due' | 'elapsed_days' | 'scheduled_days' | 'last_review'>
+
+/** The next state and learning step depend only on the current ones and the grade. */
+const nextStages = new Map<string, Pick<Memory, 'state' | 'learning_steps'>>()
+
 /** What is known about a card after one of its reviews. */
-interface CardHistory {
+class CardHistory {
   readonly previous: CardHistory | undefined
   readonly review: FlashcardReview
   readonly key: string
   readonly atMs: number
-  readonly memory: Memory
   /** Only the first answer of a later day is recall, because a repetition follows the answer. */
   readonly isRecalled: boolean
+  readonly #dayStartMs: number
+  /** The study days since the previous review. */
+  readonly #days: number
+  readonly #strength: Strength
+  #memory: Memory | undefined
+
+  constructor(previous: CardHistory | undefined, review: FlashcardReview, key: string) {
+    this.previous = previous
+    this.review = review
+    this.key = key
+    this.atMs = Date.parse(review.at)
+    this.#dayStartMs = getStudyDayStart(this.atMs)
+    const elapsedMs = previous ? this.#dayStartMs - previous.#dayStartMs : 0
+    this.#days = Math.max(0, Math.round(elapsedMs / dayMs))
+    this.isRecalled = review.grade > 1 && (this.#days > 0 || previous?.isRecalled === true)
+    this.#strength = this.#computeStrength(previous ? previous.#strength : null)
+  }
+
+  /** Scheduling takes ten times as long as the strength, and only a last review needs it. */
+  get memory(): Memory {
+    if (this.#memory !== undefined) return this.#memory
+    const { previous, review } = this
+    const at = new Date(this.atMs)
+    const before = previous && { ...createEmptyCard(at), ...previous.#strength, last_review: at }
+    this.#memory = applyReview(before, at, review.grade, this.#days)
+    return this.#memory
+  }
+
+  #computeStrength(before: Strength | null): Strength {
+    const { grade } = this.review
+    const transition = `${before?.state} ${before?.learning_steps} ${grade}`
+    if (!nextStages.has(transition)) nextStages.set(transition, this.memory)
+    const { state, learning_steps } = nextStages.get(transition)!
+    const { stability, difficulty } = scheduler.next_state(before, this.#days, grade)
+    const reps = (before?.reps ?? 0) + 1
+    const lapses = (before?.lapses ?? 0) + Number(before?.state === State.Review && grade === 1)
+    return { stability, difficulty, state, learning_steps, reps, lapses }
+  }
 }
 type CardHistories = ReadonlyMap<string, CardHistory>
 
@@ -55,11 +98,7 @@ function extendHistory(histories: CardHistories, review: FlashcardReview): CardH
   const key = known?.key ?? formatCardKey(review)
   const previous = histories.get(key)
   if (known !== undefined && known.previous === previous) return known
-  const atMs = Date.parse(review.at)
-  const days = Math.max(0, countStudyDays(previous?.atMs ?? atMs, atMs))
-  const isRecalled = review.grade > 1 && (days > 0 || previous?.isRecalled === true)
-  const memory = applyReview(previous?.memory, new Date(atMs), review.grade, days)
-  const history = { previous, review, key, atMs, memory, isRecalled }
+  const history = new CardHistory(previous, review, key)
   historyAfterReview.set(review, history)
   return history
 }
@@ -72,7 +111,12 @@ export function* replayReviews(reviews: readonly FlashcardReview[]): Generator<u
     const history = extendHistory(histories, review)
     histories.delete(history.key)
     histories.set(history.key, history)
-    if (index % 2_000 === 1_999) yield
+    if (index % 4_000 === 3_999) yield
+  }
+  let scheduled = 0
+  for (const history of histories.values()) {
+    void history.memory
+    if (++scheduled % 1_000 === 0) yield
   }
   historiesByList.set(reviews, { length: reviews.length, histories })
 }

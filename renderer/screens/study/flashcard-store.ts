@@ -4,6 +4,7 @@ import { formatGuideUrlHash } from '../../../app/content/guide/guide-url.ts'
 import { parseCardMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
 import type { StudyCard } from '../../../app/contract/study.ts'
+import { unpackReviews } from '../../../app/progress/study/review-table.ts'
 import {
   computeReviewIntervals,
   type FlashcardReview,
@@ -66,17 +67,20 @@ export const flashcardStore = createStore<{
   draft: null,
 })
 
+const yieldToInput = (): Promise<void> => new Promise((resume) => setTimeout(resume))
+
 /** Loads cards and reviews. The previous data stays available until the load completes. */
 export async function loadCardsAndReviews(): Promise<void> {
   try {
-    const { cards, reviews: loaded } = await getRpcClient().study()
+    const { cards, reviews: table } = await getRpcClient().study()
+    await yieldToInput()
     const shown = flashcardStore.get().reviews
     // A review that stays the same object is not replayed again.
-    const reviews = loaded.map((review, index) => {
+    const reviews = unpackReviews(table).map((review, index) => {
       const known = shown[index]
       return known?.question === review.question && isSameReview(known, review) ? known : review
     })
-    for (const _ of replayReviews(reviews)) await new Promise((resume) => setTimeout(resume))
+    for (const _ of replayReviews(reviews)) await yieldToInput()
     // The user can have rated a card during the replay.
     if (flashcardStore.get().reviews !== shown) return loadCardsAndReviews()
     flashcardStore.set({ cards, reviews })
