@@ -30,6 +30,16 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     expect([code, error]).toEqual([1, expect.stringMatching(message)])
   })
 
+  test.for([
+    ['a byte order mark and CRLF', (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`],
+    ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ] as [string, (text: string) => string | Buffer][])('can have %s', async ([, encode]) => {
+    const lab = await createLab('job')
+    const file = path.join(lab, 'settings.json')
+    writeFileSync(file, encode(JSON.stringify({ route: 'nächtlich' }, null, 2)))
+    expect((await runOrreryCli('run', lab)).error).toMatch(/"route" in settings.json must be/)
+  })
+
   test('names the line of invalid JSON, and the option that the lab needs', async () => {
     const lab = await createLab('job')
     expect((await runOrreryCli('run', lab)).error).toContain('--service job=COMMAND')
@@ -106,6 +116,14 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
     expect(report.repetitions).not.toBeNull()
   })
 
+  test('crashes a consumer after its call to another service', slow, async (context) => {
+    const program = selectProgram('fulfilment', 'no-key')
+    const report = await sweep(context, program, 'sweep', 'dead-letter-queue', '--seeds=1')
+    expect(report.verdict.result).toBe('failed')
+    const when = { side: 'after', point: 'call:POST /labels' }
+    expect(report.runs[report.decisiveRun]!.faults).toMatchObject([{ kind: 'crash', when }])
+  })
+
   test(
     'finds a lease that expires during a pause, and saves the failure',
     slow,
@@ -125,6 +143,8 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
       rmSync(lab, { recursive: true })
       const { out } = await runOrreryCliIn(folder, 'replay', 'bug.orrery', '--approve-code')
       expect(out).toMatch(/identical.*has 6 effects instead of 3.*History of 2026-01-01/s)
+      const readHistory = (text: string) => /History of[^`]*/.exec(text)![0].trim().split(/\s+/)
+      expect(readHistory(out)).toEqual(readHistory(markdown))
     },
   )
 

@@ -12,7 +12,11 @@ export class SourceFiles {
   readonly #ownLanes: ReadonlySet<number>
 
   constructor(run: StoryRun, steps: readonly Step[]) {
-    const { trace, ownFiles = [], readFile } = run
+    const { trace, readFile } = run
+    const programs = trace.lanes.filter(({ isProgram }) => isProgram)
+    // An outside program is all that the learner has written.
+    const ownFiles =
+      programs.length > 0 ? programs.map(({ service }) => `${service}.ts`) : (run.ownFiles ?? [])
     this.#run = run
     this.#launches = steps.filter(({ kind, name }) => kind === 'platform' && name === 'launch')
     const files = steps.map(({ event }) => this.#getFile(event))

@@ -1,5 +1,4 @@
 /** Combines the trials of a program into the report that the terminal and `--json` show. */
-import { toStoryWitness } from '../../../app/analysis/story/story-input.ts'
 import { tellStory } from '../../../app/analysis/story/tell-story.ts'
 import type { ExerciseVerdict, GradedTrial } from '../../../app/model/protocol/exercise-types.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
@@ -12,6 +11,7 @@ import type {
   ReportedProgramTrial,
 } from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
+import { tellCheckStory } from '../output/story-report.ts'
 import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
 
 export interface GradedProgram {
@@ -29,17 +29,13 @@ export function findDecisiveIndex(results: Results): number {
   return [find('failed'), find('withheld')].find((index) => index >= 0) ?? 0
 }
 
-export function tellFailureStory(
-  { verdict, ended }: Omit<JudgedTrial, 'trial'>,
-  service: string,
-): Story | null {
+export function tellFailureStory({ verdict, ended }: Omit<JudgedTrial, 'trial'>): Story | null {
   if (verdict.result !== 'failed' || ended === undefined) return null
   const { checkId, because, event } = verdict.failure
   const { shapes, changes, result } = ended.done
   const check = result.checks.find(({ id }) => id === checkId)
-  if (check === undefined && event === 0) return null
-  const witness = check === undefined ? { because, event } : toStoryWitness(check)
-  return tellStory({ trace: ended.trace, shapes, changes, ownFiles: [`${service}.ts`] }, witness)
+  if (check !== undefined) return tellCheckStory(ended.spec, ended, check)
+  return event === 0 ? null : tellStory({ trace: ended.trace, shapes, changes }, { because, event })
 }
 
 function summarizeTrials(
@@ -106,7 +102,7 @@ export function createProgramReport(
     omittedChecks: [...new Map(omitted.map((check) => [check.id, check])).values()],
     trials,
     decisiveTrial,
-    story: tellFailureStory(decisive, service),
+    story: tellFailureStory(decisive),
     output: ended?.output ?? [],
   }
 }

@@ -121,7 +121,7 @@ export function createSweepReport(
     requirements: checks.filter((it) => it.held && it.kind !== 'sometimes').map((it) => it.name),
     omittedChecks: live?.program?.omittedChecks ?? [],
     notTried: listNotTried(judge, sweep, args, verdict),
-    story: decisive === undefined ? null : tellFailureStory(decisive, service),
+    story: decisive === undefined ? null : tellFailureStory(decisive),
     output: verdict.result === 'passed' || sweep.isStopped ? [] : (decisive?.ended?.output ?? []),
   }
 }

@@ -9,8 +9,8 @@ import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
 /** A held commit only makes requests overlap, as they can at any time. */
 const isOverlap = ({ kind }: Fault): boolean => kind === 'overlap'
 
-function hasLostUpdate(result: JudgedTrial, { program }: ProgramJudge): boolean {
-  const story = tellFailureStory(result, program.service)
+function hasLostUpdate(result: JudgedTrial): boolean {
+  const story = tellFailureStory(result)
   return story !== null && showsLostUpdate(story)
 }
 
@@ -24,7 +24,7 @@ export async function repeatWithoutFaults(
   results: readonly (JudgedTrial | undefined)[],
 ): Promise<{ index: number; result: JudgedTrial } | undefined> {
   const first = results.find((it) => it?.verdict.result === 'failed')
-  if (first?.verdict.result !== 'failed' || !hasLostUpdate(first, judge)) return undefined
+  if (first?.verdict.result !== 'failed' || !hasLostUpdate(first)) return undefined
   if (splitFaultList(first.ended!.done.faults).faults.every(isOverlap)) return undefined
   const { trials } = judge.plan
   for (const scenario of new Set([first.trial, ...trials].map((it) => it.scenario))) {
@@ -38,7 +38,7 @@ export async function repeatWithoutFaults(
     if (ended?.done.result.error?.code === 'stopped') break
     const isSame =
       verdict.result === 'failed' && verdict.failure.check === first.verdict.failure.check
-    if (isSame && hasLostUpdate(result, judge)) return { index, result }
+    if (isSame && hasLostUpdate(result)) return { index, result }
   }
   return undefined
 }

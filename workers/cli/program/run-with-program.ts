@@ -56,7 +56,7 @@ export async function runWithProgram(
 }
 
 const tellRunStory = (run: ProgramRun): Story | null =>
-  tellFailureStory({ verdict: run.verdict, ended: run }, run.spec.liveRecording!.program!.service)
+  tellFailureStory({ verdict: run.verdict, ended: run })
 
 export function describeProgramFailure(title: string, run: ProgramRun): FailedCliRun | undefined {
   if (run.verdict.result !== 'failed') return undefined
