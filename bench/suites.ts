@@ -196,7 +196,11 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'programs',
-    rows: [{ id: 'python-outbox', title: 'A passing verdict on the outbox in Python' }],
+    rows: [
+      { id: 'python-outbox', title: 'A passing verdict on the outbox in Python' },
+      { id: 'sweep-webhook', title: 'Sweeping the corrected program of the template `webhook`' },
+      { id: 'sweep-job', title: 'Sweeping that of the template `job`' },
+    ],
   },
   {
     name: 'live',

@@ -17,7 +17,7 @@ import {
 import { describeRepetitions, describeSweepRun, formatSweepReport } from './format-sweep-report.ts'
 import { ProgramJudge } from './program-judge.ts'
 import { runProgramSweep, type SweepListeners } from './run-program-sweep.ts'
-import { countConcurrentTrials } from './run-program-trials.ts'
+import { countConcurrentTrials, timingCauses } from './run-program-trials.ts'
 import { toProgramTrial } from './run-with-program.ts'
 
 /** A run with a fault also waits for a restart or a pause, and it shares the processors. */
@@ -31,6 +31,7 @@ function printProgress(terminal: Terminal): SweepListeners {
   const startedMs = performance.now()
   let total = ''
   let attempts = 0
+  const postponed = new Set<number>()
   return {
     onPlan({ length }) {
       total = ` of ${length}`
@@ -43,9 +44,14 @@ function printProgress(terminal: Terminal): SweepListeners {
     onResult(result, index) {
       attempts++
       const { trial, verdict } = result
-      const label = isMissed(result) ? '- not reached' : formatResultLabel(terminal, verdict.result)
-      const reason = verdict.result === 'withheld' && !isMissed(result) ? `. ${verdict.reason}` : ''
-      terminal.printError(`${label}  Run ${index + 1}${total}: ${describeSweepRun(trial)}${reason}`)
+      const run = `Run ${index + 1}${total}: ${describeSweepRun(trial)}`
+      if (isMissed(result)) return terminal.printError(`- not reached  ${run}`)
+      const label = formatResultLabel(terminal, verdict.result)
+      if (verdict.result !== 'withheld') return terminal.printError(`${label}  ${run}`)
+      if (postponed.has(index) || !timingCauses.includes(verdict.cause))
+        return terminal.printError(`${label}  ${run}. ${verdict.reason}`)
+      postponed.add(index)
+      terminal.printError(`- postponed  ${run}. It was too slow to be judged.`)
     },
     onRepeat: (count) => terminal.printError(`Repeating the failed run ${count} times …`),
   }
