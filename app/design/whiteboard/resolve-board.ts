@@ -79,7 +79,7 @@ class RouteResolver {
     const keepFirst = (names: readonly string[]) =>
       names.filter((n) => !shown.has(n) && shown.add(n))
     for (const item of [...operations, ...routes])
-      Object.assign(item, { choices: keepFirst(item.choices) })
+      Object.assign(item, { drawnChoices: keepFirst(item.choices) })
     return { operations, jobs, routes }
   }
 
@@ -106,10 +106,18 @@ class RouteResolver {
     return !isDeferred || stage <= this.#stage || name in this.#board.choices
   }
 
+  /** A variant without a condition is also the result of a choice, if that has rejected another. */
+  #isSelectedBy(code: KitDeclaration, { name }: KitChoice): boolean {
+    if (name in code.conditions) return true
+    const variants = this.#kit.declarations.filter((other) => other.name === code.name)
+    const isChosen = code.kind !== 'operation' && name in this.#board.choices
+    return isChosen && variants.some(({ conditions }) => name in conditions)
+  }
+
   #followCode(code: KitDeclaration, { service, isInTransaction }: Position): Dependencies {
     const calls: ResolvedRoute[] = []
     const choices = this.#kit.choices
-      .filter((choice) => choice.name in code.conditions && this.#isOffered(choice))
+      .filter((choice) => this.#isSelectedBy(code, choice) && this.#isOffered(choice))
       .map(({ name }) => name)
     for (const { name, txArgument } of code.references) {
       const used = this.#select(name)

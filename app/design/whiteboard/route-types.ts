@@ -17,8 +17,10 @@ export interface ResolvedBoard {
 export interface Dependencies {
   /** The routes of the steps that it calls, in the order of the code. */
   readonly calls: readonly ResolvedRoute[]
-  /** The choices that select its code. Each is listed only for its first user. */
+  /** The choices that select its code. */
   readonly choices: readonly string[]
+  /** The choices of which it is the first user, because each is drawn only once. */
+  readonly drawnChoices?: readonly string[]
 }
 
 /** An API method. */

@@ -138,7 +138,7 @@ export function ServiceDecisions({ name }: { name: string }) {
           {describeShards(design, name)}
         </Handle>
       )}
-      {[...new Set(code.flatMap(({ choices }) => choices))].map((choice) => (
+      {[...new Set(code.flatMap(({ drawnChoices = [] }) => drawnChoices))].map((choice) => (
         <Handle key={choice} className="board-choice" target={{ type: 'choice', choice }}>
           {describePlace(design, { type: 'choice', choice })?.title ??
             t('board.chooseOption', { choice })}
