@@ -51,6 +51,7 @@ export function Brief({
       ({ probedWrites, overlappingTransactions }) => !probedWrites && !overlappingTransactions,
     )
   const highestLimitMs = Math.max(...timed.map((item) => item.p99Ms))
+  const [strictest] = timed.toSorted((a, b) => a.p99Ms - b.p99Ms)
   const streams = describeStreams(trial).join(' + ')
   const adapt = (text: string) =>
     state.design.mode === 'board' ? omitCodeInstructions(text) : text
@@ -96,6 +97,11 @@ export function Brief({
           }
         >
           {t('board.needLatency', { ms: p99Ms })}
+          {strictest && strictest.p99Ms < p99Ms && (
+            <small>
+              {t('board.strictestLatencyLimit', { title: strictest.title, ms: strictest.p99Ms })}
+            </small>
+          )}
           {highestLimitMs > p99Ms && (
             <small>{t('board.otherLatencyLimits', { ms: highestLimitMs })}</small>
           )}
