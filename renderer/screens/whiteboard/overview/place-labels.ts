@@ -42,6 +42,20 @@ function isNearer(label: Rect, line: Rect, own: Path): boolean {
   return isAlong && getDistance(label, line) < ownPx + 24
 }
 
+const nudgesPx = Array.from({ length: 61 }, (_, index) => (index - 30) * 4)
+const nudges = nudgesPx
+  .flatMap((x) => nudgesPx.map((y) => ({ x, y })))
+  .sort((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y))
+
+/** If every place beside its arrow is taken, a label moves to the nearest free one. */
+function uncover(label: Rect, obstacles: readonly Rect[], bounds: Rect): Rect {
+  const isCovered = (rect: Rect) => obstacles.some((other) => overlaps(rect, other))
+  if (!isCovered(label)) return label
+  const isInside = (rect: Rect) => getSharedArea(rect, bounds) >= rect.width * rect.height
+  const moved = nudges.map(({ x, y }) => ({ ...label, x: label.x + x, y: label.y + y }))
+  return moved.find((rect) => isInside(rect) && !isCovered(rect)) ?? label
+}
+
 /** Each label has several sizes, because its text can wrap at different widths. */
 export function placeLabels(
   paths: ReadonlyMap<string, Path>,
@@ -89,6 +103,10 @@ export function placeLabels(
       })
       placed.set(key, places[costs.indexOf(Math.min(...costs))]!.rect)
     }
+  }
+  for (const [key, rect] of placed) {
+    const others = [...placed].flatMap(([other, place]) => (other === key ? [] : place))
+    placed.set(key, uncover(rect, [...boxes, ...others], bounds))
   }
   return placed
 }
