@@ -9,6 +9,7 @@ import {
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { changeHop } from '../../app/design/whiteboard/edit-routes.ts'
+import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import type { BoardChanges } from '../../app/design/whiteboard/named-board-types.ts'
 import { changeBoard, listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
@@ -35,6 +36,8 @@ import { listDifferences } from '../../renderer/screens/whiteboard/model/list-di
 import { describeStores } from '../../renderer/screens/whiteboard/model/place-items.ts'
 import { type Held, planDrop } from '../../renderer/screens/whiteboard/model/plan-drop.ts'
 import { type Target, toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.ts'
+import { overlaps } from '../../renderer/screens/whiteboard/overview/geometry.ts'
+import { placeLabels } from '../../renderer/screens/whiteboard/overview/place-labels.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 
 const challenges = readChallenges('patterns')
@@ -51,7 +54,39 @@ function drop(board: Board, held: Held, target: Target): Board {
   return plan.board
 }
 
+test.each(challenges)('draws every choice that affects the code of $id', (challenge) => {
+  const kit = getKit(challenge)
+  for (const stage of [1, 2, 3, 4]) {
+    const reference = getReferenceBoard(challenge, stage)
+    const vary = (board: Board, name: string) =>
+      kit.choices
+        .find((choice) => choice.name === name)!
+        .options.map((option) => changeBoard(board, { [`choices.${name}`]: option.name }))
+    const generate = (board: Board) =>
+      JSON.stringify(generateDesign(kit, board, stage).design?.files)
+    const names = Object.keys(reference.choices)
+    for (const board of names.flatMap((name) => vary(reference, name))) {
+      const { operations, routes } = analyzeBoard(kit, board, stage)
+      const drawn = [...operations, ...routes].flatMap(({ drawnChoices = [] }) => drawnChoices)
+      const affectsCode = (name: string) =>
+        vary(board, name).some((other) => generate(other) !== generate(board))
+      expect(names.filter((name) => !drawn.includes(name) && affectsCode(name))).toEqual([])
+    }
+  }
+})
+
 describe('layout', () => {
+  test('labels of arrows that lie close together do not overlap', () => {
+    const keys = ['a', 'b', 'c', 'd', 'e']
+    const paths = new Map(
+      keys.map((key, index) => [key, [0, 60].map((x) => ({ x, y: 4 * index }))]),
+    )
+    const sizes = new Map(keys.map((key) => [key, [{ width: 90, height: 30 }]]))
+    const bounds = { x: 0, y: 0, width: 600, height: 400 }
+    const rects = [...placeLabels(paths, [], sizes, [], bounds).values()]
+    expect(rects.filter((a) => rects.some((b) => a !== b && overlaps(a, b)))).toEqual([])
+  })
+
   test.each(challenges)('draws each machine once, and every part, in $id', (challenge) => {
     for (let stage = 1; stage <= challenge.spec.stages.length; stage++) {
       const board = getReferenceBoard(challenge, stage)
@@ -305,6 +340,27 @@ describe('cautions', () => {
       )
     },
   )
+
+  test.each(challenges)(
+    'include the zone of the first reference of $id at the end',
+    (challenge) => {
+      const design = analyzeBoard(getKit(challenge), getReferenceBoard(challenge, 1), 1)
+      const zones = new Set(design.machines.flatMap(({ zones }) => zones))
+      expect(listCautions(design, 4).join().includes('Every machine is in zone')).toBe(
+        zones.size === 1,
+      )
+    },
+  )
+
+  test('a limiter needs its cache only if it cannot decide without it', () => {
+    const limiter = challenges.find(({ id }) => id === 'rate-limiter')!
+    const list = (outage: string) => {
+      const board = changeBoard(getReferenceBoard(limiter, 3), { 'choices.outage': outage })
+      return listCautions(analyzeBoard(getKit(limiter), board, 3), 4).join()
+    }
+    expect(list('refuse')).toContain('cannot continue without it')
+    expect(list('local')).not.toContain('cannot continue without it')
+  })
 
   test('single points of failure matter from the stage with crashes', () => {
     const design = analyze(getReferenceBoard(shortener, 1))

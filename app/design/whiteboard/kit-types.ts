@@ -100,6 +100,8 @@ export interface KitChoice extends KitItem {
     readonly name: string
     readonly label: string
     readonly summary: string
+    /** A table without which the code of this option continues. */
+    readonly survivesOutageOf?: string
   }[]
 }
 

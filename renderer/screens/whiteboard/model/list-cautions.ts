@@ -74,11 +74,13 @@ function listScans(design: BoardDesign, table: KitTable, steps: string[]): Risk[
   }))
 }
 
-/** These apply from the first stage in which every machine crashes. */
+const machineFaults: readonly FaultRole[] = ['each-machine', 'each-zone', 'database-loss']
+
+/** These apply from the first stage in which every machine crashes, or in which one is lost. */
 function listOutageCautions(design: Design, stage: number): Risk[] {
   const { spec, system, machines } = design
   const faults = listStageTrials(spec, stage).flatMap((id) => spec.trials[id]!.faults ?? [])
-  if (!faults.includes('each-machine')) return []
+  if (!faults.some((fault) => machineFaults.includes(fault))) return []
   const single = Object.entries(system.databases ?? {}).flatMap(([name, { standby }]) =>
     standby ? [] : labelMachineId(design, name),
   )
@@ -153,11 +155,18 @@ export function listCacheRisks(design: BoardDesign, stage: number): Risk[] {
 }
 
 /** A request needs a cache that stores a table, carries pushes, or is not skipped in an outage. */
-const requiresCache = ({ routes }: BoardDesign, name: string): boolean =>
-  routes.some(
+function requiresCache({ kit, board, routes }: BoardDesign, name: string): boolean {
+  const optional = kit.choices.map(
+    (choice) =>
+      choice.options.find((option) => option.name === board.choices[choice.name])?.survivesOutageOf,
+  )
+  return routes.some(
     (route) =>
-      (route.store?.kind === 'cache' && route.store.name === name) ||
+      (route.store?.kind === 'cache' &&
+        route.store.name === name &&
+        route.step.tables.some((table) => !optional.includes(table))) ||
       listHopStops(route).some(
         ({ hop }) => hop.store === name && (hop.part === 'pubsub' || hop.onOutage === 'fail'),
       ),
   )
+}

@@ -64,11 +64,17 @@ export const choices: KitChoice[] = [
     options: [
       { name: 'fail', label: 'Return an error', summary: 'The gateway tries again.' },
       { name: 'refuse', label: 'Refuse', summary: 'The limiter fails closed.' },
-      { name: 'admit', label: 'Admit', summary: 'The limiter fails open.' },
+      {
+        name: 'admit',
+        label: 'Admit',
+        summary: 'The limiter fails open.',
+        survivesOutageOf: 'counters',
+      },
       {
         name: 'local',
         label: 'Count locally',
         summary: 'Each instance applies the full limit in its memory.',
+        survivesOutageOf: 'counters',
       },
     ],
   },
