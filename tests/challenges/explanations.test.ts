@@ -104,6 +104,55 @@ test.each([
   expect(question).toMatch(/^(?!.*Your design broke).+\?$/)
 })
 
+/** Judges a named board, and returns its first violation as a debrief states it. */
+async function explainBoard(id: string, name: string) {
+  const boards = listNamedBoards(challenges.find((challenge) => challenge.id === id)!)
+  const item = boards.find((board) => board.name === name)!
+  const { verdict, failure } = await judge(id, item, item.fails![0])
+  const violations = listViolations({ ...verdict, failure })
+  return { failure, violation: violations.find(({ id }) => id === failure.requirement)! }
+}
+
+test.each([
+  ['rate-limiter', 'local-counters', 'choices.algorithm', 'rate-limiting', /allow.*allow/],
+  ['rate-limiter', 'long-ttl', 'routes.findRule', 'caching', /setLimit.*allow/],
+  ['rate-limiter', 'rules-only-in-cache', 'tables.rules', 'caching', /setLimit.*fault/],
+  ['notifications', 'random-keys', 'choices.providerKey', 'idempotency', /send.*send.* 2 harm$/],
+  ['notifications', 'in-background', 'routes.fanOut', 'transactional-outbox', /send.*fault/],
+  ['notifications', 'never-retries', 'choices.errors', 'retry', /send.*status/],
+  ['notifications', 'broker-in-one-zone', 'system.brokers.broker', 'redundancy', /fault/],
+  ['file-sync', 'trusts-pubsub', 'routes.notify', 'server-push', /commit.*PUBLISH/],
+  ['file-sync', 'shards-by-path', 'shardKeys.store', 'sharding', /changes.*commit.*changes/],
+  ['job-scheduler', 'no-unique-key', 'tables.jobs', 'idempotency', /insert jobs.*insert jobs/],
+  ['job-scheduler', 'no-heartbeat', 'choices.claim', 'async-api', /started.*started.*harm$/],
+  ['job-scheduler', 'timers-in-memory', 'choices.trigger', 'async-api', /schedule.*fault/],
+  ['job-scheduler', 'waiting-poll', 'routes.runJobs', 'async-api', /started.*cancel/],
+])('shows what decided the failure of %s/%s', { timeout }, async (id, name, path, lab, history) => {
+  const { failure, violation } = await explainBoard(id, name)
+  expect(failure.places.map(toPath)).toContain(path)
+  expect(violation.lab).toBe(lab)
+  expect(failure.story.rows.map(({ label, kind }) => label || kind).join(' ')).toMatch(history)
+})
+
+test.each([
+  ['chat', 'local-push', 'server-push'],
+  ['file-sync', 'cache-in-one-zone', 'redundancy'],
+])('does not blame the key that rejects a retry in %s/%s', { timeout }, async (id, name, lab) => {
+  const { failure, violation } = await explainBoard(id, name)
+  expect(failure.findings.map(({ kind }) => kind)).not.toContain('insertsNothing')
+  expect(violation).toMatchObject({ lab, reason: expect.not.stringContaining('unique key') })
+})
+
+test('ends the history of a skipped change with the cursor that it names', {
+  timeout,
+}, async () => {
+  const { story } = (await explainBoard('file-sync', 'sequence')).failure
+  const [cursor] = /cursor \d+/.exec(story.message)!
+  const reads = story.rows.filter(({ label }) => label === 'changes')
+  expect(reads).toHaveLength(2)
+  expect(reads[1]!.detail).toContain(cursor.replace(' ', ': '))
+})
+
 test('shows only the crash that separated a dual write', { timeout }, async () => {
   const changes = { 'system.broker': { zone: 'a' }, 'routes.charge': [queue('api', 10)] }
   const { verdict, failure, mark } = await judge(

@@ -61,6 +61,7 @@ const witness = z.object({
   terms: z.object({ keys: texts, values: texts }).exactOptional(),
   view: text.exactOptional(),
   related: events.exactOptional(),
+  faults: events.exactOptional(),
   isFinal: flag,
   counted: events.exactOptional(),
   value: amount.exactOptional(),

@@ -28,7 +28,7 @@ export interface Focus extends Evidence {
   readonly counted: readonly Step[]
   /** The steps that the witness asks the history to show. */
   readonly related: readonly Step[]
-  /** Present if the judge of a challenge knows which crashes were aimed at the subject. */
+  /** Present if the check knows which crashes were aimed at the subject. */
   readonly aimedCrashes: readonly number[] | undefined
   /** The request that ends with the run's last event, if the witness can refer to it. */
   readonly lastRequest: Step | undefined
@@ -111,8 +111,12 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
   const isTotal = witness.isFinal || witness.value !== undefined
   const isAboutLast =
     last !== undefined && (named[0]?.steps.has(last) ?? (!isTotal && last.isError))
+  const related = findSteps(witness.related)
+  // A missed deadline of a challenge has no step, so its story follows the request that set it.
+  const origin = run.client === undefined ? undefined : related[0]
   const anchor =
     witnessed ??
+    origin ??
     members.at(curve ? members.length >> 1 : -1) ??
     (isAboutLast ? last : guessAnchor(evidence, named[0]?.steps ?? steps))
   if (anchor === undefined) return null
@@ -140,8 +144,8 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
     unit,
     isTimed: unit ? unit === 'ms' : message !== '' && !witness.isFinal && !concernsKey,
     counted,
-    related: findSteps(witness.related),
-    aimedCrashes: run.client === undefined ? undefined : witness.related,
+    related,
+    aimedCrashes: witness.faults,
     lastRequest: isTotal ? undefined : last,
     lostUpdate: concernsData ? findLostUpdate(index, activities) : undefined,
   }

@@ -27,6 +27,7 @@ export interface StoryWitness {
   readonly terms?: WitnessTerms | undefined
   readonly view?: string
   readonly related?: readonly number[]
+  readonly faults?: readonly number[]
   readonly counted?: readonly number[]
   readonly value?: number
   readonly unit?: string

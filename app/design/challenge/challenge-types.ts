@@ -22,6 +22,8 @@ export interface ChallengeSpec {
   readonly questions: readonly { readonly question: string; readonly answer: string }[]
   /** The ID of the lab that teaches the remedy, by the ID of an invariant. */
   readonly remedies: Readonly<Record<string, string>>
+  /** The lab for a violation whose reason contains a phrase. It overrides all `remedies`. */
+  readonly remediesByReason?: Readonly<Record<string, string>>
   /** The field that holds the user's ID when one simulated client acts for many users. */
   readonly userField?: string
   /** Set if the load builds up slowly, so that a preview needs all of a trial's traffic. */

@@ -46,15 +46,21 @@ export function listTrialRequirements(
   const hasBug =
     !(faults || stall || bottleneck || overlappingTransactions) &&
     results.some(({ checks }) => checks.some(({ id, held }) => id === 'availability' && !held))
-  const chooseLab = (id: string): string | undefined => {
+  const byReason = Object.entries({
+    'must take effect once': 'idempotency',
+    ...spec.remediesByReason,
+  })
+  const chooseLab = ({ id = '', witness }: CheckResult): string | undefined => {
     if (objectiveIds.includes(id)) return hasBug ? undefined : (bottleneck?.lab ?? remedy)
     if (bottleneck?.cache !== undefined) return bottleneck.lab
+    const [, lab] = byReason.find(([phrase]) => witness?.because.includes(phrase)) ?? []
+    if (lab !== undefined) return lab
     return overlappingTransactions ? remedy : (remedies?.[id] ?? spec.remedies[id] ?? remedy)
   }
   const worst = new Map<string, RequirementResult>()
   for (const result of results) {
     for (const check of result.checks) {
-      const requirement = toRequirement(check, result, trial, chooseLab(check.id!))
+      const requirement = toRequirement(check, result, trial, chooseLab(check))
       const previous = worst.get(requirement.id)
       if (previous === undefined || isWorse(requirement, previous))
         worst.set(requirement.id, requirement)

@@ -15,6 +15,7 @@ import type { ResolvedBoard } from '../whiteboard/route-types.ts'
 export interface BoardDesign extends GeneratedDesign {
   readonly kit: Kit
   readonly board: Board
+  readonly stage: number
   readonly resolved: ResolvedBoard
 }
 
@@ -29,7 +30,7 @@ export function buildBoardDesign(kit: Kit, board: Board, stage: number): BoardDe
   const { design, problems } = generateDesign(kit, board, stage)
   if (design === null)
     throw new DesignError(boardFile, undefined, problems.map(({ message }) => message).join(' '))
-  return { ...design, kit, board, resolved: resolveBoard(kit, board, stage) }
+  return { ...design, kit, board, stage, resolved: resolveBoard(kit, board, stage) }
 }
 
 export function toRoutePosition(place: BoardPlace): RoutePosition | undefined {

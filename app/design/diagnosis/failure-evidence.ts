@@ -123,6 +123,30 @@ export const rateText = ({ named }: Evidence, text: string): number =>
 
 export const getCommitTable = (commit: string): string => /\w+/.exec(commit)![0]
 
+export const isSkippedInsert = ({ input, output }: Step): boolean =>
+  /on conflict do nothing/i.test(input) && /\b0 rows/.test(output)
+
+/** An index that rejects the repetition of a statement or of a request does its job. */
+export function isRepeatedInsert(evidence: Evidence, step: Step): boolean {
+  const { table } = summarizeStatement(step)
+  const [request] = listSiblings(evidence, step)
+  const isOriginal = (other: Step) => {
+    if (other.input === step.input) return true
+    const [root] = listSiblings(evidence, other)
+    const isSameRequest = root!.name === request!.name && root!.input === request!.input
+    return isSameRequest && root !== request && summarizeStatement(other).table === table
+  }
+  // Of two simultaneous attempts, the later one can be the one that inserts the row.
+  return evidence.index.steps.some(
+    (other) =>
+      other.kind === 'statement' &&
+      other.event < step.endEvent &&
+      /on conflict do nothing/i.test(other.input) &&
+      !isSkippedInsert(other) &&
+      isOriginal(other),
+  )
+}
+
 /** Returns the first write of a statement, or else its first read or its first word. */
 export function summarizeStatement({ input }: Step): { verb: string; table: string } {
   const [, verb = '', table = ''] =

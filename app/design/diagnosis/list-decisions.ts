@@ -12,6 +12,8 @@ import {
   rateText,
   toPlace,
 } from './failure-evidence.ts'
+import { findDeviations } from './find-deviations.ts'
+import { toMachinePlace } from './observe-requests.ts'
 
 const maxDecisions = 4
 
@@ -26,23 +28,84 @@ export function listDecisions(evidence: Evidence, observation: Observation): Boa
     : listPassed(evidence, [...steps, ...(isUnexplained ? own : [anchor])], isUnexplained)
   // In a race, the reads precede the rows that they lead to.
   const all = findings[0]?.kind === 'readsEarly' ? [...passed, ...places] : [...places, ...passed]
-  const decisions = all.flatMap((place) => {
-    if (place.type === 'table') {
-      // The kit defines a primary key, and a part defines its own table.
-      const table = drawn.kit.tables.find(({ name }) => name === place.table)
-      return table && (!table.primaryKey || drawn.board.tables[table.name]?.unique) ? place : []
-    }
+  // A route with one part is described by the settings of that part.
+  const simplify = (place: BoardPlace): BoardPlace => {
     if (place.type !== 'step') return place
-    if (places.some((other) => other.type === 'hop' && other.route === place.step)) return []
-    // A route with one part is described by the settings of that part.
-    return drawn.board.routes[place.step]?.length === 1
-      ? toPlace({ step: place.step, hop: 0 })
-      : place
-  })
-  return [...new Map(decisions.map((place) => [JSON.stringify(place), place])).values()].slice(
-    0,
-    maxDecisions,
+    const hop = places.find((other) => other.type === 'hop' && other.route === place.step)
+    const hasOnePart = drawn.board.routes[place.step]?.length === 1
+    return hop ?? (hasOnePart ? toPlace({ step: place.step, hop: 0 }) : place)
+  }
+  // The kit defines a primary key, and a part defines its own table.
+  const isChosen = (place: BoardPlace) => {
+    if (place.type !== 'table') return true
+    const table = drawn.kit.tables.find(({ name }) => name === place.table)
+    return table && (!table.primaryKey || drawn.board.tables[table.name]?.unique)
+  }
+  const decisions = all.filter(isChosen).map(simplify)
+  if (isConclusive) return removeDuplicates(decisions).slice(0, maxDecisions)
+  // Few decisions fit, so those that a passing design shares are omitted first.
+  const lost = listLostMachines(evidence)
+  const deviations = findDeviations(evidence, listReached(evidence, steps).map(simplify))
+  const candidates = removeDuplicates([...decisions, ...lost, ...deviations])
+  const found = places.filter(isChosen).map(simplify)
+  const ranked = removeDuplicates([
+    ...found,
+    ...lost,
+    ...findDeviations(evidence, candidates),
+    ...candidates,
+  ])
+  const kept = ranked.slice(0, maxDecisions).map(identify)
+  return candidates.filter((place) => kept.includes(identify(place)))
+}
+
+const identify = (place: BoardPlace): string => JSON.stringify(place)
+
+const removeDuplicates = (places: readonly BoardPlace[]): BoardPlace[] => [
+  ...new Map(places.map((place) => [identify(place), place])).values(),
+]
+
+/** Lists the stores that were down at the harm and never returned. */
+function listLostMachines({ run, trace, outages, harmEvent }: Evidence): BoardPlace[] {
+  const names = outages
+    .at(harmEvent)
+    .filter(({ kind, to }) => kind === 'crash' && to > trace.count)
+    .map(({ lane }) => trace.lane(lane).name)
+  return run.design.system.machines
+    .filter(({ name, kind }) => names.includes(name) && /^(database|cache|broker)$/.test(kind))
+    .map(toMachinePlace)
+}
+
+/** Lists every decision that the work on the subject has reached, even if the history omits it. */
+function listReached(evidence: Evidence, shown: readonly Step[]): BoardPlace[] {
+  const { drawn, anchor, related, named, past } = evidence
+  const { board, resolved } = drawn!
+  const steps = [anchor, ...related, ...shown, ...past.filter((step) => named[0]?.steps.has(step))]
+  const requests = steps.map((step) => listSiblings(evidence, step)[0]!.name)
+  const operations = resolved.operations.filter(({ name }) => requests.includes(name))
+  const visited = listVisits(evidence, steps).flatMap((visit) => findRoute(evidence, visit) ?? [])
+  const tables = visited.flatMap(({ step }) => step.tables)
+  const jobs = resolved.jobs.filter(({ step }) => step.tables.some((name) => tables.includes(name)))
+  // A step that was due to run is as relevant as one that ran.
+  const callers = [...operations, ...visited, ...jobs]
+  // A request that is no operation fetches an object.
+  const downloads = resolved.routes.filter(
+    ({ step }) => step.kind === 'download' && operations.length === 0,
   )
+  const routes = [
+    ...new Set([...visited, ...jobs, ...downloads, ...callers.flatMap(({ calls }) => calls)]),
+  ]
+  const sharded = routes.filter(({ service }) => Object.hasOwn(board.shardKeys, service))
+  return [
+    ...[...operations, ...routes]
+      .flatMap(({ choices }) => choices)
+      .map((choice) => ({ type: 'choice', choice }) as const),
+    ...routes.map(({ id }) => toPlace({ step: id })),
+    ...routes
+      .flatMap(({ step }) => step.tables)
+      .map((table) => ({ type: 'table', table }) as const),
+    ...sharded.map(({ service }) => ({ type: 'shardKey', service }) as const),
+    { type: 'machine', machine: { kind: 'service', name: board.system.entry } },
+  ]
 }
 
 function listPassed(

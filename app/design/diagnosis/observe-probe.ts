@@ -5,6 +5,8 @@ import { findStep } from '../whiteboard/board-lookup.ts'
 import {
   type Evidence,
   getCommitTable,
+  isRepeatedInsert,
+  isSkippedInsert,
   listVisits,
   type Observation,
   rateText,
@@ -134,11 +136,8 @@ function listFindings(
   sent: readonly Step[],
   work: readonly Step[],
 ): Finding[] {
-  const skipped = work.find(
-    ({ input, output }) => /on conflict do nothing/.test(input) && /\b0 rows/.test(output),
-  )
-  // An index that rejects a repeated statement does its job.
-  if (skipped && work.find(({ input }) => input === skipped.input) === skipped)
+  const skipped = work.find(isSkippedInsert)
+  if (skipped && !isRepeatedInsert(evidence, skipped))
     return [
       { kind: 'insertsNothing', event: skipped.event, name: summarizeStatement(skipped).table },
     ]

@@ -20,6 +20,8 @@ import {
   findPart,
   findRoute,
   getCommitTable,
+  isRepeatedInsert,
+  isSkippedInsert,
   listSiblings,
   listVisits,
   type Observation,
@@ -338,11 +340,13 @@ export const observeLateMessage: Rule = (evidence) => {
 /** The failure names a push, so the end of that route did not reach a device. */
 export const observeMissedPush: Rule = (evidence) => {
   const route = evidence.routes.find(({ step }) => step.isPush)
-  if (route === undefined || !/\bpush\b/.test(evidence.message)) return undefined
+  if (route === undefined || !/\b(push|sync frame)\b/.test(evidence.message)) return undefined
   const last = route.stops.findLast((stop) => stop.type === 'hop')
   const history = followSubject(evidence)
-  const unheard = history.steps.find(({ name, output }) => name === 'PUBLISH' && output === '0')
-  const { trace, outages } = evidence
+  const { trace, outages, own } = evidence
+  // A message that only tells devices to ask for changes does not contain the subject.
+  const steps = [...history.steps, ...own.filter(({ name }) => name === 'PUBLISH')]
+  const unheard = steps.find(({ name, output }) => name === 'PUBLISH' && output === '0')
   // A subscriber reconnects within a second, so the outage can end before the request starts.
   const crash = outages.all.findLast(
     ({ kind, lane, to }) =>
@@ -353,6 +357,7 @@ export const observeMissedPush: Rule = (evidence) => {
   )
   return {
     ...history,
+    steps,
     ...(unheard && { findings: [{ kind: 'noSubscriber', event: unheard.event, name: '' }] }),
     ...(crash && { crashes: [crash.from] }),
     places: [toPlace({ step: route.id, ...(last && { hop: last.index }) })],
@@ -380,11 +385,9 @@ const [maxRequests, maxSteps] = [3, 6]
 /** Without a known pattern, the history shows the last attempts to change the subject. */
 export function followSubject(evidence: Evidence): Observation {
   const { trace, past, named, own, anchor, terms, locate } = evidence
-  const isSkipped = ({ input, output }: Step) =>
-    /on conflict do nothing/i.test(input) && /\b0 rows/.test(output)
+  const isRejected = (step: Step) => isSkippedInsert(step) && !isRepeatedInsert(evidence, step)
   const acts = (step: Step) => {
-    // An index that rejects the repetition of a statement does no harm.
-    if (isSkipped(step)) return past.find(({ input }) => input === step.input) === step
+    if (isSkippedInsert(step)) return isRejected(step)
     if (step.commits.length > 0 || hasFailed(step)) return true
     const kind = findRoute(evidence, locate(step.event))?.step.kind ?? 'read'
     return isTransfer(step) && step.kind !== 'statement' && kind !== 'read'
@@ -422,15 +425,17 @@ export function followSubject(evidence: Evidence): Observation {
     (alike) => [...new Set([alike[0]!, alike.at(-1)!])],
   )
   const rank = (step: Step) =>
-    step.commits.length > 0 || isSkipped(step) ? 0 : hasFailed(step) ? 1 : 2
+    step.commits.length > 0 || isSkippedInsert(step) ? 0 : hasFailed(step) ? 1 : 2
   const shown = steps.sort((a, b) => rank(a) - rank(b)).slice(0, maxSteps)
-  const findings = shown.filter(isEmptyWrite).map(
-    (step): Finding => ({
-      kind: isSkipped(step) ? 'insertsNothing' : 'changesNothing',
-      event: step.event,
-      name: summarizeStatement(step).table,
-    }),
-  )
+  const findings = shown
+    .filter((step) => (isSkippedInsert(step) ? isRejected(step) : isEmptyWrite(step)))
+    .map(
+      (step): Finding => ({
+        kind: isSkippedInsert(step) ? 'insertsNothing' : 'changesNothing',
+        event: step.event,
+        name: summarizeStatement(step).table,
+      }),
+    )
   const visits = listVisits(evidence, [...shown, anchor])
   const omitted = listVisits(evidence, own)
     .flatMap((visit) => findRoute(evidence, visit)?.calls ?? [])

@@ -27,10 +27,8 @@ const listWrites = (evidence: Evidence, steps: readonly Step[]) =>
     }))
     .filter(({ weight }) => weight > 0)
 
-const listOwnTables = (evidence: Evidence): string[] =>
-  listVisits(evidence, evidence.own).flatMap(
-    (visit) => findRoute(evidence, visit)?.step.tables ?? [],
-  )
+const listTables = (evidence: Evidence, steps: readonly Step[]): string[] =>
+  listVisits(evidence, steps).flatMap((visit) => findRoute(evidence, visit)?.step.tables ?? [])
 
 /** A request read a table without a lock, and another changed it before the first one wrote. */
 const observeRace: Rule = (evidence) => {
@@ -154,7 +152,7 @@ export const observeConflict: Rule = (evidence) => {
 /** The same row was inserted twice, or two deliveries of one message changed the same table. */
 export const observeRepetition: Rule = (evidence) => {
   const { trace, past, named, locate } = evidence
-  const tables = listOwnTables(evidence)
+  const tables = listTables(evidence, [...evidence.own, ...evidence.related])
   const seen = new Map<string, Step[]>()
   const writes = listWrites(evidence, past).sort((a, b) => b.weight - a.weight)
   for (const { step, table, text } of writes) {
@@ -224,7 +222,7 @@ const maxDetachedUs = 1_000_000
 /** An effect that was detached from its commit or its response met an error or a crash. */
 export const observeLostEffect: Rule = (evidence) => {
   const { trace, index, visits, named, outages, terms, locate } = evidence
-  const tables = listOwnTables(evidence)
+  const tables = listTables(evidence, evidence.own)
   const subject = named[0]?.steps
   for (const visit of visits.toReversed()) {
     const part = findPart(evidence, visit)

@@ -43,29 +43,47 @@ function listRows(evidence: Evidence, step: Step, steps: readonly Step[]): Story
   return response && isTelling ? [first!, response] : [first!]
 }
 
+/** Returns the crash that ended an open call, or else the one after which nothing more happened. */
+function listSilentCrashes(
+  { anchor, related, outages }: Evidence,
+  steps: readonly Step[],
+): number[] {
+  const open = steps.find(({ kind, endEvent }) => kind === 'call' && endEvent === 0)
+  const isForgotten =
+    anchor === related[0] && steps.every(({ activity }) => activity === anchor.activity)
+  const [lane, event] = open ? [open.from, open.event] : [anchor.to, anchor.endEvent]
+  const crash = outages.all.find((it) => it.kind === 'crash' && it.lane === lane && it.from > event)
+  return crash && (open || isForgotten) ? [crash.from] : []
+}
+
 function listFaults(
   evidence: Evidence,
   steps: readonly Step[],
   { crashes }: Observation,
 ): StoryRow[] {
-  const { trace, outages } = evidence
+  const { trace, outages, harmEvent } = evidence
   // The message also names machines that these steps did not use.
   const focus = { ...evidence, terms: { ...evidence.terms, lanes: [] } }
-  if (crashes === undefined)
-    return listFaultRows(focus, steps).filter(({ kind }) => kind === 'fault')
-  return outages.all
-    .filter(({ from }) => crashes.includes(from))
+  const touching =
+    crashes === undefined ? listFaultRows(focus, steps).filter(({ kind }) => kind === 'fault') : []
+  const silent = touching.length === 0 ? listSilentCrashes(evidence, steps) : []
+  const shown = crashes ?? silent
+  const rows = outages.all
+    .filter(({ from }) => shown.includes(from))
     .map(({ from, to, lane }) =>
       createRow(evidence, 'fault', from, [lane], {
         notes: [{ kind: 'crash', value: trace.lane(lane).name }],
         untilEvent: Math.min(to, trace.count),
       }),
     )
+  return [...touching, ...rows].filter(({ event }) => event <= harmEvent)
 }
 
 export function writeHistory(evidence: Evidence, observation: Observation): Story {
-  const { index, anchor, drawn, message, terms, named, curve, harmEvent } = evidence
-  const observed = [...observation.steps, anchor].flatMap((step) => addCallers(evidence, step))
+  const { index, anchor, related, drawn, message, terms, named, curve, harmEvent } = evidence
+  const observed = [...observation.steps, ...related, anchor].flatMap((step) =>
+    addCallers(evidence, step),
+  )
   // Code can keep its data where no rule looks, so it also gets the steps of an ordinary story.
   const isUnexplained = drawn === undefined && observation.findings.length === 0
   const steps = [...new Set(isUnexplained ? chooseSteps(evidence, false) : observed)].sort(

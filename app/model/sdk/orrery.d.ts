@@ -1593,6 +1593,8 @@ export interface Witness extends WitnessEvidence {
   view?: string
   /** Up to six other events that the history must show, such as an earlier write. */
   related?: readonly number[]
+  /** The events of the only faults that the history shows. By default, it shows those that touched its steps. */
+  faults?: readonly number[]
   /** Continues the history to the end of the run. `eventually` and `missing` imply it. */
   isFinal?: boolean
 }

@@ -310,7 +310,6 @@ export default {
       p99Ms: 1500,
       success: 0.995,
       remedy: 'acid-transactions',
-      remedies: { 'change-log': 'acid-transactions' },
       workload: { devices: 2, isSimultaneous: 1 },
     },
     outages: {
@@ -363,7 +362,7 @@ export default {
       p99Ms: 600,
       success: 0.995,
       remedy: 'sharding',
-      remedies: { convergence: 'sharding' },
+      remedies: { convergence: 'sharding', 'change-log': 'sharding' },
       workload: { devices: 2 },
     },
     zones: {
@@ -378,6 +377,7 @@ export default {
       p99Ms: 2000,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'change-log': 'sharding' },
       workload: { devices: 2 },
     },
     'database-loss': {

@@ -77,7 +77,7 @@ function applyOutcome(edit: Edit, outcome: Outcome | undefined): SavedEdit | und
 }
 
 async function watch(session: Session, saved: SavedEdit | undefined): Promise<void> {
-  if (saved) await watchDevices(session, saved, getOwner(saved).devices)
+  if (saved) await watchDevices(session, saved, getOwner(saved))
 }
 
 async function saveAndWatch(session: Session, edit: Edit): Promise<void> {

@@ -48,6 +48,11 @@ export class Device {
     return this.#applied.find((change) => change.path === path && change.version >= version)?.atMs
   }
 
+  /** Returns the first change that the device got with at least this number. */
+  findSuccessor({ version }: Pick<Change, 'version'>): (Change & { atMs: number }) | undefined {
+    return this.#applied.find((change) => change.version >= version)
+  }
+
   /** Returns a sentence without its final period that says why the device has not asked. */
   describeObstacle(): string {
     if (this.#isReading) return 'The device was waiting for a response from changes'

@@ -195,9 +195,11 @@ export const invariants: Invariant[] = [
     appliesTo: ({ workload, overlappingTransactions }) =>
       Boolean(workload?.devices) && !overlappingTransactions,
     findViolations: (_history, context) =>
-      selectDeadlines(context).flatMap(({ value: { key, reason }, at }) =>
-        reason === undefined ? [] : { at, subject: key, reason },
-      ),
+      selectDeadlines(context).flatMap(({ value: { key, reason } }) => {
+        if (reason === undefined) return []
+        const overdue = context.externalRecords<string>('users', 'overdue')
+        return { at: overdue.find(({ value }) => value === key)!.at, subject: key, reason }
+      }),
     measure(_history, context) {
       const delays = selectDeadlines(context).map(({ value }) => value.delayMs ?? Infinity)
       return { value: Math.max(0, ...delays), limit: syncMs, unit: 'ms' }

@@ -11,6 +11,11 @@ export interface SavedEdit extends Edit {
   readonly confirmedMs: number
 }
 
+export interface WatchedAccount {
+  readonly files: readonly { readonly edits: readonly SavedEdit[] }[]
+  readonly devices: readonly Device[]
+}
+
 export const includesEdit = (changes: readonly Change[], { path, version }: SavedEdit): boolean =>
   changes.some((change) => change.path === path && change.version >= version)
 
@@ -19,29 +24,53 @@ function describeConfirmation(edit: SavedEdit): string {
   return `${describeEdit(edit)} was confirmed as version ${edit.version} at ${time}`
 }
 
-/** `circumstance` says for which cursor the list lacked the edit. */
-export function reportOmission(session: Session, edit: SavedEdit, circumstance: string): void {
-  const atMs = performance.now()
+/** `circumstance` says for which cursor the list lacked the edit, and `atMs` when it did. */
+export function reportOmission(
+  session: Session,
+  edit: SavedEdit,
+  circumstance: string,
+  atMs = performance.now(),
+  causesMs: readonly number[] = [],
+): void {
   const result = `changes did not list it at ${formatTime(atMs)} ${circumstance}`
   const reason = `${describeConfirmation(edit)}, but ${result}`
-  session.brokenPromises.push({ id: 'change-log', subject: edit.key, reason, atMs })
+  const relatedMs = [edit.confirmedMs, ...causesMs]
+  session.brokenPromises.push({ id: 'change-log', subject: edit.key, reason, atMs, relatedMs })
+}
+
+/** Returns when a later version was confirmed, and when it moved the cursor of the device. */
+function listOvertakingTimes(edit: SavedEdit, device: Device, { files }: WatchedAccount): number[] {
+  const successor = device.findSuccessor(edit)
+  if (successor === undefined) return []
+  const commits = files
+    .flatMap(({ edits }) => edits)
+    .filter(({ path, version }) => path === successor.path && version === successor.version)
+  return [...commits.map(({ confirmedMs }) => confirmedMs), successor.atMs]
 }
 
 /** Returns false if the device could not have got the edit even by asking for it. */
-async function checkCursor(session: Session, edit: SavedEdit, device: Device): Promise<boolean> {
+async function checkCursor(
+  session: Session,
+  edit: SavedEdit,
+  device: Device,
+  account: WatchedAccount,
+): Promise<boolean> {
   const { cursor } = device
   const later = await listChanges(session, edit.account, cursor)
   if (later === undefined || includesEdit(later, edit)) return true
+  const atMs = performance.now()
   const all = await listChanges(session, edit.account)
   const position = `the cursor ${formatValue(cursor)} of ${device.name}`
   const isSkipped = all !== undefined && includesEdit(all, edit)
   const sequel = isSkipped ? '. That cursor had passed the change, which the device never got' : ''
-  reportOmission(session, edit, `for ${position}${sequel}`)
+  const causesMs = isSkipped ? listOvertakingTimes(edit, device, account) : []
+  reportOmission(session, edit, `for ${position}${sequel}`, atMs, causesMs)
   return false
 }
 
 /** Call this when the edit is confirmed and all devices are online. */
-export async function watchDevices(session: Session, edit: SavedEdit, devices: readonly Device[]) {
+export async function watchDevices(session: Session, edit: SavedEdit, account: WatchedAccount) {
+  const { devices } = account
   if (devices.length === 0) return
   const sinceMs = Math.max(edit.confirmedMs, ...devices.map(({ onlineMs }) => onlineMs))
   if (sinceMs + syncMs >= session.timeline.endingMs) return
@@ -56,6 +85,8 @@ export async function watchDevices(session: Session, edit: SavedEdit, devices: r
   const absence = late.onlineMs > edit.confirmedMs && `, which returned at ${formatTime(sinceMs)},`
   const result = `${late.name}${absence || ''} did not have it by ${formatTime(sinceMs + syncMs)}`
   const reason = `${describeConfirmation(edit)}, but ${result}. ${late.describeObstacle()}`
-  if (await checkCursor(session, edit, late))
+  // The failure refers to this event, because the following reads are not the device's.
+  state.overdue = key
+  if (await checkCursor(session, edit, late, account))
     state.deadline = { key, delayMs: null, reason } satisfies DeadlineReport
 }

@@ -49,8 +49,8 @@ export default {
     'never-early': 'async-api',
     'canceled-jobs': 'async-api',
     'on-time': 'async-api',
-    'one-start': 'idempotency',
-    'scheduled-times': 'clocks-and-ids',
+    'one-start': 'async-api',
+    'scheduled-times': 'async-api',
     'true-status': 'async-api',
     'newest-result': 'clocks-and-ids',
   },
@@ -336,7 +336,6 @@ export default {
       p99Ms: 300,
       success: 0.995,
       remedy: 'async-api',
-      remedies: { 'one-start': 'async-api' },
     },
     pauses: {
       title: 'Paused instances',

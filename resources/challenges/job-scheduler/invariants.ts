@@ -17,8 +17,8 @@ type Finding = Omit<Violation, 'subject'>
 function checkJobs(check: (job: Job, context: JudgingContext) => Finding[]) {
   return (history: History, context: JudgingContext): Violation[] =>
     listJobs(history, context).flatMap((job) =>
-      check(job, context).map(({ at, reason }) => ({
-        at,
+      check(job, context).map(({ reason, ...finding }) => ({
+        ...finding,
         reason: `The job ${job.key} ${reason}`,
         subject: job.key,
       })),
@@ -35,12 +35,13 @@ function findEarlyStarts(job: Job): Finding[] {
   })
 }
 
-function findCanceledStarts({ attempts, canceledMs }: Job): Finding[] {
+function findCanceledStarts({ attempts, canceledMs, cancellation }: Job): Finding[] {
   return attempts
     .filter(({ dueMs }) => canceledMs < dueMs)
     .map(({ at, dueMs, startMs }) => {
       const canceled = `was canceled at ${formatTime(canceledMs)} and due at ${formatTime(dueMs)}`
-      return { at, reason: `${canceled}, but it started at ${formatTime(startMs)}` }
+      const reason = `${canceled}, but it started at ${formatTime(startMs)}`
+      return { at, reason, related: [cancellation] }
     })
 }
 
@@ -62,7 +63,7 @@ function getLagMs(readyMs: number, { trial, timeline }: JudgingContext): number 
 }
 
 function findLateStarts(job: Job, context: JudgingContext): Finding[] {
-  const { attempts, confirmedMs, cancelSentMs, reads, request } = job
+  const { attempts, confirmedMs, cancelSentMs, cancellation, request } = job
   // Another requirement reports a wrong time.
   if (attempts.some((attempt) => !isOnSchedule(job, attempt))) return []
   const untilMs = Math.min(cancelSentMs, context.timeline.endMs)
@@ -74,24 +75,37 @@ function findLateStarts(job: Job, context: JudgingContext): Finding[] {
     // A cancellation can also stop an occurrence that is due but has not started.
     if (deadlineMs >= untilMs || (first && first.startMs <= deadlineMs)) return []
     const due = `was due at ${formatTime(dueMs)}`
+    // A job that ran during the whole delay can have occupied the scheduler.
+    const running = listAttempts(context).find(
+      ({ startMs, endMs }) => startMs < readyMs && deadlineMs < endMs,
+    )
+    const related = [request, running?.at]
     if (first === undefined) {
-      const at = reads.find(({ startMs }) => startMs > deadlineMs) ?? request
+      const at = cancellation ?? context.findMoment(deadlineMs)
       const canceled = `had not started when it was canceled at ${formatTime(cancelSentMs)}`
       const outcome = Number.isFinite(cancelSentMs) ? canceled : 'never started'
-      return { at, reason: `${due}, but it ${outcome}` }
+      return { at, related, reason: `${due}, but it ${outcome}` }
     }
     const late = `started ${formatTime(first.startMs - dueMs)} late`
-    return { at: first.at, reason: `${due}, but it ${late}. The limit is ${lagMs / 1000} s` }
+    return {
+      at: first.at,
+      related,
+      reason: `${due}, but it ${late}. The limit is ${lagMs / 1000} s`,
+    }
   })
 }
 
-function findRepetitions({ attempts }: Job, { timeline }: JudgingContext): Finding[] {
+function findRepetitions({ attempts, request }: Job, { timeline }: JudgingContext): Finding[] {
   return attempts.flatMap(({ at, dueMs, startMs }, index) => {
     const first = attempts.slice(0, index).find((other) => other.dueMs === dueMs)
     if (first === undefined || startMs >= timeline.endingMs) return []
     const state = first.endMs > startMs ? 'was still running' : 'had already ended'
     const starts = `started at ${formatTime(first.startMs)} and again at ${formatTime(startMs)}`
-    return { at, reason: `${starts}, when its first attempt ${state}` }
+    return {
+      at,
+      related: [request, first.at],
+      reason: `${starts}, when its first attempt ${state}`,
+    }
   })
 }
 
@@ -141,6 +155,7 @@ function findReplacedResults({ attempts, reads }: Job): Finding[] {
     const first = `showed the result of attempt ${newer.number} at ${formatTime(newer.read.endMs)}`
     return {
       at,
+      related: [attempt.at, newer.attempt.at, newer.read],
       reason: `${first}, but that of the older attempt ${number} at ${formatTime(at.endMs)}`,
     }
   })

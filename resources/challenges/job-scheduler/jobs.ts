@@ -36,6 +36,8 @@ export interface Job {
   /** The first request that contains the job. */
   readonly request: Operation
   readonly confirmedMs: number
+  /** The first request that cancels it. */
+  readonly cancellation: Operation | undefined
   readonly cancelSentMs: number
   readonly canceledMs: number
   readonly attempts: readonly Attempt[]
@@ -76,6 +78,7 @@ function collectJobs(history: History, context: JudgingContext): Job[] {
     return {
       ...{ key, request, dueMs: job.dueMs - epochMs, everyMs: job.everyMs },
       confirmedMs: findConfirmationMs(copies.map((copy) => copy.request)),
+      cancellation: cancels.get(key)?.[0],
       cancelSentMs: cancels.get(key)?.[0]?.startMs ?? Number.POSITIVE_INFINITY,
       canceledMs: findConfirmationMs(cancels.get(key) ?? []),
       attempts: attempts.get(key) ?? [],

@@ -31,7 +31,9 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
     const test = (run: Run) => {
       const evidence = read(run)
       const violations = findViolations(evidence.history, evidence.context)
-      const broken = evidence.brokenPromises.filter((item) => item.id === id)
+      const broken = evidence.brokenPromises
+        .filter((item) => item.id === id)
+        .map((item) => addRelated(item, violations))
       // Both can report one mistake. A probe knows the fault that it injected, and an invariant
       // knows the other requests.
       const ranked = evidence.context.trial.probedWrites
@@ -39,13 +41,12 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
         : [violations, broken]
       return (ranked.find(({ length }) => length > 0) ?? [])
         .sort((a, b) => a.at.endMs - b.at.endMs)
-        .map(({ at, reason, subject }) => ({
+        .map(({ at, reason, subject, related = [] }) => ({
           event: at.event,
           because: `${reason}.`,
           ...(subject && { subject }),
-          ...(evidence.context.trial.probedWrites && {
-            related: [at.event, ...listAimedCrashes(run, at.event)],
-          }),
+          related: related.flatMap((item) => item?.event ?? []),
+          ...(evidence.context.trial.probedWrites && { faults: listAimedCrashes(run, at.event) }),
         }))
     }
     return always(name, test, {
@@ -81,6 +82,13 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
       ...{ id: 'audit', role: 'invariant' },
     }),
   ]
+}
+
+/** A probe sees only a total, whereas an invariant knows the events that led to it. */
+function addRelated(broken: Violation, violations: readonly Violation[]): Violation {
+  const { subject, at, related = [] } = broken
+  const same = violations.find((other) => other.subject === subject && other.at.endMs <= at.endMs)
+  return same ? { ...broken, related: [...related, ...(same.related ?? []), same.at] } : broken
 }
 
 /** A promise is a requirement of the trials that probe it, unless an invariant has its ID. */
@@ -121,6 +129,10 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
       })),
     )
     .sort((a, b) => a.startMs - b.startMs)
+  const findResponse = (atMs: number) => {
+    const call = attempts.find(({ endMs = 0 }) => Math.abs(endMs - atMs) < 0.0005)
+    return call && { event: call.endEvent }
+  }
   const brokenPromises = actions.flatMap(({ result, request, endEvent }) =>
     ((result as ActionResult | undefined)?.brokenPromises ?? []).map(({ atMs, ...broken }) => {
       const read = attempts.findLast(
@@ -130,7 +142,8 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
         .events('state')
         .find((item) => item.request === request && Math.abs(item.atMs - atMs) < 0.0005)
       const event = deadline?.event ?? read?.endEvent ?? endEvent
-      return { ...broken, at: { event, startMs: atMs, endMs: atMs } }
+      const related = broken.relatedMs?.map(findResponse) ?? []
+      return { ...broken, related, at: { event, startMs: atMs, endMs: atMs } }
     }),
   )
   // A request that the final power cut can interrupt is exempt, and so is the warm-up.
@@ -151,7 +164,11 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
   const findInstance = (name: string, atMs: number) =>
     attempts.find(({ method, endMs = 0 }) => method === name && Math.abs(endMs - atMs) < 0.0005)
       ?.to ?? setup.system.entry
-  const context = { trial, timeline, incidents, externalRecords, findInstance }
+  const findMoment = (atMs: number) => {
+    const { event } = actions.find((action) => action.atMs >= atMs) ?? actions.at(-1)!
+    return { event, startMs: atMs, endMs: atMs }
+  }
+  const context = { trial, timeline, incidents, externalRecords, findInstance, findMoment }
   const relevant = incidents.filter(
     ({ stalled = '' }) =>
       !setup.challenge.externalServices?.includes(stalled) || isAwaited(run, stalled, attempts),

@@ -27,6 +27,8 @@ export interface SentRequest<Args = unknown, Answer = unknown> {
 export interface BrokenPromise extends Pick<Violation, 'reason' | 'subject'> {
   readonly id: string
   readonly atMs: number
+  /** The times at which the related requests ended. */
+  readonly relatedMs?: readonly number[]
 }
 
 export interface Operation<Args = unknown, Answer = unknown> extends SentRequest<Args, Answer> {
@@ -44,6 +46,8 @@ export interface JudgingContext {
   readonly incidents: readonly Incident[]
   /** Returns the instance that answered a call, or the handshake `GET /`, at this time. */
   findInstance(method: string, atMs: number): string
+  /** Returns the start of the next user action, for a violation that has no event. */
+  findMoment(atMs: number): Violation['at']
   /** Returns each value that an external service assigned to `state[name]`, in order. */
   externalRecords<T>(service: string, name: string): { value: T; at: Violation['at'] }[]
 }
@@ -55,6 +59,8 @@ export interface Violation {
   readonly reason: string
   /** The key that the history of the failure follows. */
   readonly subject?: string
+  /** The other operations or external calls that decided the failure, which its history shows. */
+  readonly related?: readonly (Pick<Operation, 'event'> | undefined)[]
 }
 
 export interface Invariant {

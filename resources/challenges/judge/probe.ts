@@ -100,6 +100,8 @@ export class Probe {
     const idleMs = performance.now() - (this.#session.requests.at(-1)?.endMs ?? 0)
     if (this.subject.findings && idleMs > 0) state.brokenPromise = `${id} for ${key}`
     else if (idleMs > 100) state.deadlinePassed = key
-    this.#session.brokenPromises.push({ id, subject: key, reason, atMs: performance.now() })
+    const relatedMs = [this.confirmedMs].filter(Number.isFinite)
+    const atMs = performance.now()
+    this.#session.brokenPromises.push({ id, subject: key, reason, atMs, relatedMs })
   }
 }

@@ -70,6 +70,11 @@ export default {
     preferences: 'eventual-consistency',
     status: 'async-api',
   },
+  remediesByReason: {
+    'arrived twice': 'idempotency',
+    'belonged to another message': 'idempotency',
+    'had not failed permanently': 'retry',
+  },
   stages: [
     {
       title: 'Send each message once',
@@ -274,6 +279,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { status: 'transactional-outbox' },
     },
     campaign: {
       title: 'Campaign',
@@ -345,7 +351,7 @@ export default {
       p99Ms: 2000,
       success: 0.995,
       remedy: 'redundancy',
-      remedies: { 'delivered-once': 'redundancy' },
+      remedies: { 'delivered-once': 'redundancy', status: 'redundancy' },
     },
     'database-loss': {
       title: 'Database loss',

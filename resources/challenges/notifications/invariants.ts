@@ -11,8 +11,9 @@ import {
 } from './protocol.ts'
 
 function blame(delivery: Delivery, at: Violation['at'], predicate: string): Violation {
-  const { channel, key, user } = delivery
-  return { at, subject: key, reason: `The ${channel} for ${key} to user ${user} ${predicate}` }
+  const { channel, key, user, confirmation, optOut, arrivals } = delivery
+  const reason = `The ${channel} for ${key} to user ${user} ${predicate}`
+  return { at, subject: key, reason, related: [confirmation, optOut, arrivals[0]?.at] }
 }
 
 const describeConfirmation = ({ confirmation }: Delivery): string =>
@@ -24,10 +25,6 @@ const listRequired = (history: History, context: JudgingContext): Delivery[] =>
     ({ isRequired, hasValidAddress, confirmation }) =>
       isRequired && hasValidAddress && confirmation!.startMs < context.timeline.auditMs,
   )
-
-/** A missing delivery has no event, so the failure refers to the first request after its limit. */
-const findRequestAfter = (history: History, atMs: number): Violation['at'] =>
-  history.find(({ startMs }) => startMs >= atMs) ?? history.at(-1)!
 
 function findDuplicates(history: History, context: JudgingContext): Violation[] {
   return listDeliveries(history, context).flatMap((delivery) => {
@@ -46,7 +43,7 @@ function findMissing(history: History, context: JudgingContext): Violation[] {
       const result = `it had not arrived when the audit started at ${formatTime(auditMs)}`
       const reason = `${describeConfirmation(delivery)}, but ${result}`
       const refused = delivery.attempts.find(({ outcome }) => outcome === 'reused-key')
-      if (refused === undefined) return blame(delivery, findRequestAfter(history, auditMs), reason)
+      if (refused === undefined) return blame(delivery, context.findMoment(auditMs), reason)
       const cause = `Its idempotency key ${formatValue(refused.key)} belonged to another message`
       return blame(delivery, refused.at, `${reason}. ${cause}`)
     })
@@ -83,8 +80,9 @@ function findWrongStatuses(history: History, context: JudgingContext): Violation
       const [final] = delivery.hasValidAddress ? delivery.arrivals : delivery.attempts
       const endMs = final?.at.endMs ?? Number.POSITIVE_INFINITY
       const claim = `status returned ${formatValue(reported)} ${describeWhen(at, context)}`
+      const denial = reported === 'failed' ? 'had not failed permanently' : 'had not arrived'
       if (reported !== null && (reported !== actual || endMs > at.endMs))
-        return blame(delivery, at, `had no such result, but ${claim}`)
+        return blame(delivery, at, `${denial}, but ${claim}`)
       // After an opt-out, a design need not repeat an attempt whose result it has lost.
       const isDue = delivery.isRequired && (at.phase === 'audit' || !(faults || stall))
       if (reported !== null || !isDue || endMs + statusMs > at.startMs) return []
@@ -104,7 +102,7 @@ function findWrongAttempts(history: History, context: JudgingContext): Violation
     if (excess) return blame(delivery, excess.at, `${count}. The limit is ${maxInvalidAttempts}`)
     if (attempts.length > 0 || !isRequired) return []
     const reason = `${describeConfirmation(delivery)}, but it was never attempted`
-    return blame(delivery, findRequestAfter(history, auditMs), reason)
+    return blame(delivery, context.findMoment(auditMs), reason)
   })
 }
 
@@ -130,7 +128,7 @@ function createDeadline(
         .filter(({ delayMs }) => delayMs > limit)
         .map(({ delivery, delayMs }) => {
           const [arrival] = delivery.arrivals
-          const at = arrival?.at ?? findRequestAfter(history, delivery.confirmation!.endMs + limit)
+          const at = arrival?.at ?? context.findMoment(delivery.confirmation!.endMs + limit)
           const result = arrival ? `arrived ${formatTime(delayMs)} later` : 'never arrived'
           const sequel = `but it ${result}. The limit is ${limit / 1000} s`
           return blame(delivery, at, `${describeConfirmation(delivery)}, ${sequel}`)

@@ -13,12 +13,13 @@ let lastUser = 5000
 
 /** Returns 0 if a recipient lacks the message, and otherwise the highest number of copies. */
 async function countCopies(text: string, recipients: readonly Preference[]): Promise<number> {
-  const counts = await Promise.all(
-    recipients.flatMap(({ user, channels: enabled }) =>
-      enabled.map((channel) => call<number>(channel, 'countDeliveries', { user, text })),
-    ),
+  const reads = recipients.flatMap(({ user, channels: enabled }) =>
+    enabled.map((channel) => () => call<number>(channel, 'countDeliveries', { user, text })),
   )
-  return counts.includes(0) && Math.max(...counts) < 2 ? 0 : Math.max(...counts)
+  const counts = await Promise.all(reads.map((read) => read()))
+  const result = counts.includes(0) && Math.max(...counts) < 2 ? 0 : Math.max(...counts)
+  // The history of a failure ends with the last read, so that must be one with this result.
+  return counts.every((count) => count === result) ? result : reads[counts.indexOf(result)]!()
 }
 
 /** Returns whether the design has called the provider. The invariants judge that call. */

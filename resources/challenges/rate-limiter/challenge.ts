@@ -283,6 +283,7 @@ export default {
       p99Ms: 1000,
       success: 0.995,
       remedy: 'circuit-breaker',
+      remedies: { 'upper-bound': 'circuit-breaker', 'no-false-refusals': 'circuit-breaker' },
     },
     flood: {
       title: 'Flood',

@@ -35,7 +35,17 @@ function measureInterval(
     Math.floor((isInFault ? faultFactor : 1) * limit * (1 + durationMs / 1000))
   const bound = getBound(rate)
   const ignoresRule = count <= getBound(defaultRate)
-  return { client, at, count, rate, bound, durationMs, isInFault, ignoresRule }
+  return { client, at, fromMs, count, rate, bound, durationMs, isInFault, ignoresRule }
+}
+
+/** Returns the first admission of an interval, and the two around its longest pause. */
+function sampleAdmissions({ requests }: Client, fromMs: number, at: Request): Request[] {
+  const admitted = requests.filter(
+    (request) => isAdmitted(request) && request.startMs >= fromMs && request.endMs <= at.endMs,
+  )
+  const pauses = admitted.slice(1).map(({ startMs }, index) => startMs - admitted[index]!.startMs)
+  const longest = pauses.indexOf(Math.max(...pauses))
+  return admitted.filter((_, index) => [0, longest, longest + 1].includes(index))
 }
 
 /** Returns the start of the first interval in which a client was admitted too often. */
@@ -122,11 +132,12 @@ export const invariants: Invariant[] = [
     findViolations: (history, context) =>
       listExcesses(history, context)
         .filter(({ ignoresRule }) => !ignoresRule)
-        .map(({ client: { name }, at, count, rate, bound, durationMs, isInFault }) => {
+        .map(({ client, at, fromMs, count, rate, bound, durationMs, isInFault }) => {
+          const { name } = client
           const found = `The client ${name} was admitted ${count} times in ${formatTime(durationMs)}`
           const allowed = `${bound}${isInFault ? ' during a fault' : ''}`
           const reason = `${found}, but its limit of ${rate} per second allows ${allowed}`
-          return { at, reason, subject: name }
+          return { at, reason, subject: name, related: sampleAdmissions(client, fromMs, at) }
         }),
   },
   {
@@ -157,7 +168,7 @@ export const invariants: Invariant[] = [
       const report = ({ name, rule }: Client, at: Request, finding: string): Violation => {
         const origin = `was set to ${rule!.args.rate} at ${formatTime(rule!.endMs)}`
         const reason = `The limit of the client ${name} ${origin}, but the client ${finding}`
-        return { at, reason, subject: name }
+        return { at, reason, subject: name, related: [rule] }
       }
       const admissions = listExcesses(history, context)
         .filter(({ ignoresRule }) => ignoresRule)

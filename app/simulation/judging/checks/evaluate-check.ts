@@ -161,6 +161,7 @@ function copyWitness(witness: Witness, lastEvent: number): CheckResult['witness'
     ...(hasTerms && { terms: { keys, values: copyTexts(highlights) } }),
     ...(view && { view: String(view) }),
     ...(related.length > 0 && { related }),
+    ...(witness.faults && { faults: copyEvents(witness.faults, lastEvent) }),
     ...(witness.isFinal && { isFinal: true }),
     ...(counted.length > 0 && { counted }),
     ...(Number.isFinite(value) && { value: value! }),
