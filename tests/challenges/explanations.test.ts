@@ -117,7 +117,7 @@ test.each([
   ['rate-limiter', 'local-counters', 'choices.algorithm', 'rate-limiting', /allow.*allow/],
   ['rate-limiter', 'long-ttl', 'routes.findRule', 'caching', /setLimit.*allow/],
   ['rate-limiter', 'rules-only-in-cache', 'tables.rules', 'caching', /setLimit.*fault/],
-  ['notifications', 'random-keys', 'choices.providerKey', 'idempotency', /send.*send.* 2 harm$/],
+  ['notifications', 'random-keys', 'choices.providerKey', 'idempotency', /send.*fault.*send/],
   ['notifications', 'in-background', 'routes.fanOut', 'transactional-outbox', /send.*fault/],
   ['notifications', 'never-retries', 'choices.errors', 'retry', /send.*status/],
   ['notifications', 'broker-in-one-zone', 'system.brokers.broker', 'redundancy', /fault/],

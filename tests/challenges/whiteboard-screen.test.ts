@@ -54,7 +54,9 @@ function drop(board: Board, held: Held, target: Target): Board {
   return plan.board
 }
 
-test.each(challenges)('draws every choice that affects the code of $id', (challenge) => {
+const withChoices = challenges.filter((challenge) => getKit(challenge).choices.length > 0)
+
+test.each(withChoices)('draws every choice that affects the code of $id', (challenge) => {
   const kit = getKit(challenge)
   for (const stage of [1, 2, 3, 4]) {
     const reference = getReferenceBoard(challenge, stage)
@@ -84,7 +86,7 @@ describe('layout', () => {
     const sizes = new Map(keys.map((key) => [key, [{ width: 90, height: 30 }]]))
     const bounds = { x: 0, y: 0, width: 600, height: 400 }
     const rects = [...placeLabels(paths, [], sizes, [], bounds).values()]
-    expect(rects.filter((a) => rects.some((b) => a !== b && overlaps(a, b)))).toEqual([])
+    expect(rects.filter((a) => rects.some((b) => a !== b && overlaps(a, b, -3)))).toEqual([])
   })
 
   test.each(challenges)('draws each machine once, and every part, in $id', (challenge) => {

@@ -78,7 +78,7 @@ test('the question names the crash, but not its moment', () => {
   const reason =
     'The call to buy for k must take effect once, but sales showed it 2 times at 3 s. The instance api#1 crashed just after it had sent a commit.'
   expect(ask('ticket-sale', fail('confirmed-tickets', reason))).toBe(
-    'In this scenario, `api#1` crashed during a write. One `buy` request took effect more than once. How?',
+    'In this scenario, `api#1` crashed while it was working on a write. One `buy` request took effect more than once. How?',
   )
 })
 
@@ -131,7 +131,11 @@ test.each([
 test('the record of a failure keeps its symptom, its cause, and the saturated machine', () => {
   const result = {
     requirements: [fail('own-posts', 'A post was missing.')],
-    failure: { requirement: 'own-posts', findings: [{ kind: 'insertsNothing', name: 'posts' }] },
+    failure: {
+      requirement: 'own-posts',
+      findings: [{ kind: 'insertsNothing', name: 'posts' }],
+      places: [{ type: 'table', table: 'posts' }],
+    },
     bottleneck: 'database/db was 100% busy.',
   } as unknown as DesignResult
   const record = createRecord(getReferenceBoard(challenges[0]!, 1), '', false, 3)

@@ -343,17 +343,26 @@ export const observeMissedPush: Rule = (evidence) => {
   if (route === undefined || !/\b(push|sync frame)\b/.test(evidence.message)) return undefined
   const last = route.stops.findLast((stop) => stop.type === 'hop')
   const history = followSubject(evidence)
-  const { trace, outages, own } = evidence
+  const { trace, outages, past, anchor } = evidence
   // A message that only tells devices to ask for changes does not contain the subject.
-  const steps = [...history.steps, ...own.filter(({ name }) => name === 'PUBLISH')]
+  const ids = anchor.input.split(/\W+/)
+  const published = past.find(
+    (step) =>
+      step.name === 'PUBLISH' &&
+      step.from === anchor.to &&
+      overlaps(step, anchor) &&
+      step.input.split(/\D+/).some((id) => id !== '' && ids.includes(id)),
+  )
+  const steps = history.steps.concat(published ?? [])
   const unheard = steps.find(({ name, output }) => name === 'PUBLISH' && output === '0')
+  const sent = unheard ?? published
   // A subscriber reconnects within a second, so the outage can end before the request starts.
   const crash = outages.all.findLast(
     ({ kind, lane, to }) =>
       kind === 'crash' &&
-      lane === unheard?.to &&
-      to < unheard.event &&
-      trace.time(unheard.event) - trace.time(to) < 1_000_000,
+      lane === sent?.to &&
+      to < sent.event &&
+      trace.time(sent.event) - trace.time(to) < 1_000_000,
   )
   return {
     ...history,

@@ -1593,7 +1593,7 @@ export interface Witness extends WitnessEvidence {
   view?: string
   /** Up to six other events that the history must show, such as an earlier write. */
   related?: readonly number[]
-  /** The events of the only faults that the history shows. By default, it shows those that touched its steps. */
+  /** The events of the only faults to show. The default is those that touched the history. */
   faults?: readonly number[]
   /** Continues the history to the end of the run. `eventually` and `missing` imply it. */
   isFinal?: boolean

@@ -48,7 +48,7 @@ export function askAboutFailure(
 /** Returns the fault that the failure met, without what the design lacked. */
 function findFault({ id, reason = '' }: DesignRequirement): string | undefined {
   const crashed = /The instance (\S+) crashed/.exec(reason)?.[1]
-  if (crashed) return `\`${crashed}\` crashed during a write`
+  if (crashed) return `\`${crashed}\` crashed while it was working on a write`
   if (id !== 'availability' && id !== 'latency') return undefined
   const incident = /^[^:]*?, while (.+?)(?: and had no standby)?\.(?: |$)/.exec(reason)?.[1]
   return incident

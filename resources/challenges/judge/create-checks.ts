@@ -165,7 +165,7 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
     attempts.find(({ method, endMs = 0 }) => method === name && Math.abs(endMs - atMs) < 0.0005)
       ?.to ?? setup.system.entry
   const findMoment = (atMs: number) => {
-    const { event } = actions.find((action) => action.atMs >= atMs) ?? actions.at(-1)!
+    const { event } = actions.find((action) => action.sentMs >= atMs) ?? actions.at(-1)!
     return { event, startMs: atMs, endMs: atMs }
   }
   const context = { trial, timeline, incidents, externalRecords, findInstance, findMoment }

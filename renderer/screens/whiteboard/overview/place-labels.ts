@@ -42,6 +42,8 @@ function isNearer(label: Rect, line: Rect, own: Path): boolean {
   return isAlong && getDistance(label, line) < ownPx + 24
 }
 
+/** A label has no text this close to its edge. */
+const leadingPx = 3
 const nudgesPx = Array.from({ length: 61 }, (_, index) => (index - 30) * 4)
 const nudges = nudgesPx
   .flatMap((x) => nudgesPx.map((y) => ({ x, y })))
@@ -49,7 +51,7 @@ const nudges = nudgesPx
 
 /** If every place beside its arrow is taken, a label moves to the nearest free one. */
 function uncover(label: Rect, obstacles: readonly Rect[], bounds: Rect): Rect {
-  const isCovered = (rect: Rect) => obstacles.some((other) => overlaps(rect, other))
+  const isCovered = (rect: Rect) => obstacles.some((other) => overlaps(rect, other, -leadingPx))
   if (!isCovered(label)) return label
   const isInside = (rect: Rect) => getSharedArea(rect, bounds) >= rect.width * rect.height
   const moved = nudges.map(({ x, y }) => ({ ...label, x: label.x + x, y: label.y + y }))
