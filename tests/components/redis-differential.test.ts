@@ -145,14 +145,12 @@ test.each([
   },
 )
 
-test('declares, documents, and compares exactly the methods that exist', () => {
+test('declares and compares exactly the methods that exist', () => {
   const methods = [...redisMethods.keys()].sort()
   const [commands = ''] =
     /interface Commands \{.*?\n {2}\}/s.exec(readRepositoryFile('app/model/sdk/clients.d.ts')) ?? []
   expect(commands.match(/(?<=^ {4})\w+(?=\()/gm)?.sort()).toEqual(methods)
   expect([...createArgumentGenerators(new SeededRandom(1, 0)).keys()].sort()).toEqual(methods)
-  const manual = readRepositoryFile('docs/reference/components.md')
-  expect(methods.filter((method) => !manual.includes(`\`${method}\``))).toEqual([])
 })
 
 describe.skipIf(!redisInstallation)('a real Redis server', () => {

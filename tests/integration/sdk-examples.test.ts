@@ -52,7 +52,9 @@ test('a new lab has no unhandled error if its broker or its database crashes', a
 
 test('every example of a check holds', async () => {
   const source = `import { ${checks} } from 'orrery'\nexport default [${checks.map(readExample)}]`
-  const result = await run({ 'checks.ts': source })
+  const knobs = "knobs: { rate: { about: 'Orders', unit: '/s', min: 1, max: 10, default: 5 } },"
+  const definition = blankLabFiles['lab.ts']!.replace('scenarios:', `${knobs} $&`)
+  const result = await run({ 'checks.ts': source, 'lab.ts': definition })
   expect(result.checks.filter(({ judged, held }) => judged && held)).toHaveLength(5)
 }, 60_000)
 

@@ -1,5 +1,5 @@
 /**
- * Parses the `panes` block of a course note. `docs/author/lessons.md` has an example.
+ * Parses the `panes` block of a course note. Every chapter of a course has examples.
  * Its settings are:
  *
  * - `file`, `from`, `to`, `lines`: The highlighted lines, as in a lesson's excerpt. The file is

@@ -1,10 +1,10 @@
 /**
- * Parses the `send` block of a course note. `docs/author/lessons.md` has an example.
+ * Parses the `send` block of a course note. The CQRS chapter of Cloud patterns has an example.
  *
- * An `input` is an entry of `--send`, whose `body` can also be an object. Its `response` has the
- * status of each copy, joined by commas, and optionally a space and a part of the body. `note
- * --courses` verifies them, and `answer` appears only if they match. `variant` selects another
- * variant.
+ * `ask` is the question. An `input` is an entry of `--send`, whose `body` can also be an object.
+ * Its `response` has the status of each copy, joined by commas, and optionally a space and a part
+ * of the body. `note --courses` verifies them, and `answer` appears only if they match. `variant`
+ * selects another variant.
  */
 import type { InputResponse, InputResult } from '../../model/protocol/user-inputs.ts'
 import type { UserInput } from '../../model/sdk/orrery.d.ts'

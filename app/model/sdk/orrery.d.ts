@@ -1923,10 +1923,10 @@ export interface NamedComparison extends Comparison<any> {
  * the checks. Comparisons are evaluated on demand.
  *
  * ```ts
- * compare('The load is similar with another seed', {
- *   runs: { first: { seed: 1 }, second: { seed: 2 } },
+ * compare('Twice the rate sends more requests', {
+ *   runs: { low: { knobs: { rate: 5 } }, high: { knobs: { rate: 10 } } },
  *   measure: (run) => run.requests().length,
- *   holds: ({ first, second }) => first < 2 * second,
+ *   holds: ({ low, high }) => low < high,
  * })
  * ```
  */
@@ -2506,7 +2506,7 @@ export interface Exercise {
   trials?: readonly Trial[]
   /**
    * Race tests in addition to those that Orrery finds, which also apply to an outside program. Each
-   * runs once on a PostgreSQL server. Its faults, including an `overlap`, replace the scenario's.
+   * runs once. Its faults, including an `overlap`, replace the scenario's.
    */
   races?: readonly Pick<Trial, 'scenario' | 'knobs' | 'faults'>[]
   /**
