@@ -67,6 +67,16 @@ describe('the Kafka listener', { timeout: 120_000 }, () => {
     ])
   })
 
+  test('lists every topic of a request, but no binary key', slow, async () => {
+    const lab = await serveLab('stream-windows')
+    const client = createClient(lab.kafka)
+    const producer = await client.connect(client.kafka.producer())
+    const messages = [{ key: Buffer.of(0, 39, 16), value: '{}' }]
+    const topicMessages = ['alerts', 'reports'].map((topic) => ({ topic, messages }))
+    await producer.sendBatch({ topicMessages })
+    await lab.waitFor(/"title":"alerts ?".*also wrote to reports/)
+  })
+
   test('refuses clients that do not log in', slow, async () => {
     const lab = await serveLab('stream-windows')
     const { host, port } = new URL(lab.kafka)

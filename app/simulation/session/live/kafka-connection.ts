@@ -157,8 +157,12 @@ export class KafkaConnection implements OutsideConnection {
   #listProduce({ request }: KafkaCall<'produce'>): void {
     const [first] = request.partitions
     if (first === undefined || this.#context.process !== undefined) return
-    const key = decodeRecordBatch(first.batch).records[0]?.key
-    this.#context.begin({ topic: first.topic, ...(key && { key: toText(key) }) })('sent')
+    const bytes = decodeRecordBatch(first.batch).records[0]?.key
+    const key = bytes ? toText(bytes) : ''
+    const isText = /^\P{Cc}+$/u.test(key)
+    this.#context.begin({ topic: first.topic, ...(isText && { key }) })('sent')
+    for (const topic of new Set(request.partitions.map((it) => it.topic)))
+      if (topic !== first.topic) this.#context.notify(`Your program also wrote to ${topic}.`)
   }
 
   #receive(packet: Packet): void {
