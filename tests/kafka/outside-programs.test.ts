@@ -1,6 +1,7 @@
 /** A Kafka client with default settings replaces a service of partitioned-log. */
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
+import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
 import { canRunPrograms, runProgram } from '../live/run-program.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
@@ -37,5 +38,20 @@ describe.skipIf(!canRunPrograms)('run --service', { tags: ['slow'], timeout: 240
     const { verdict } = await runProgram(context, `bank=${node} kafka-bank.mjs`, ...run, ...flags)
     // A fault that never occurs would withhold the verdict.
     expect(verdict.result).toBe('passed')
+  })
+})
+
+describe.skipIf(!canRunPrograms)('sweep --service', { tags: ['slow'], timeout: 240_000 }, () => {
+  test.for([
+    ['bank', 'publish:movements'],
+    ['ledger', 'commitOffset:movements'],
+  ])('plans crashes of the %s around %s', async ([service, point], context) => {
+    const { runs } = await runProgram<ProgramSweepReport>(
+      context,
+      `${service}=${node} kafka-${service}.mjs`,
+      ...['sweep', 'partitioned-log', '--scenario', 'pause', '--set', 'readers=1', '--max', '1'],
+    )
+    const moments = runs.flatMap(({ faults }) => faults.map((it) => 'when' in it && it.when))
+    for (const side of ['before', 'after']) expect(moments).toContainEqual({ side, point, nth: 1 })
   })
 })
