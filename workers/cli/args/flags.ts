@@ -180,6 +180,8 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
         http: 'Use Hono, fetch, pg, and an HTTP load.',
         webhook: 'Test your own webhook receiver, in any language.',
         job: 'Test your own scheduled job, in any language.',
+        'kafka-streams': 'Count in windows with Kafka Streams, against a live lab.',
+        'kafka-connect': 'Run a source and a sink of Kafka Connect, against a live lab.',
       },
     },
     json: jsonFlag,

@@ -1,7 +1,7 @@
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import { type CliFlagValues, UsageError } from './usage-error.ts'
 
-const templateNames = ['basic', 'http', 'webhook', 'job'] as const
+const templateNames = ['basic', 'http', 'webhook', 'job', 'kafka-streams', 'kafka-connect'] as const
 export type TemplateName = (typeof templateNames)[number]
 
 export function parseTemplateArg(flagValues: CliFlagValues): { template?: TemplateName } {

@@ -1,4 +1,4 @@
-/** The `new` command creates a lab in a folder, and the `types` command updates its SDK types. */
+/** The `new` command creates a lab or an example, and `types` updates a lab's SDK types. */
 import { lstatSync, readFileSync } from 'node:fs'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
@@ -20,14 +20,16 @@ export async function executeNewCommand(
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)
   const template = readTemplate(shippedLabs, request.template ?? 'basic', quoteShellArg(folder))
-  const files = { ...template.files, 'tsconfig.json': tsconfigText, ...declarationFiles }
+  const { kind } = template
+  const editorFiles = kind === 'lab' && { 'tsconfig.json': tsconfigText, ...declarationFiles }
+  const files = { ...template.files, ...editorFiles }
   if (statIfPresent(folder)?.isDirectory() === false)
-    throw new UsageError(`${folder} is a file. Specify a folder for the new lab.`)
+    throw new UsageError(`${folder} is a file. Specify a folder for the new ${kind}.`)
   const topLevelNames = new Set(Object.keys(files).map((name) => name.split('/')[0]!))
   const conflicts = [...topLevelNames].filter((name) => isPresent(joinFolderPath(folder, name)))
   if (conflicts.length > 0) {
     throw new UsageError(
-      `No lab was created because ${folder} already contains ${formatList(conflicts)}. Specify another folder.`,
+      `No ${kind} was created because ${folder} already contains ${formatList(conflicts)}. Specify another folder.`,
     )
   }
   const written = writeFolderFiles(folder, files, 'wx')
@@ -35,7 +37,7 @@ export async function executeNewCommand(
     ...(request.json
       ? [stringifyLosslessJson({ folder, files: written })]
       : [
-          `Created a lab in ${folder}:`,
+          `Created ${kind === 'lab' ? 'a lab' : 'an example'} in ${folder}:`,
           ...written.map((name) => `  ${name}`),
           '',
           ...template.advice,

@@ -1,4 +1,4 @@
-/** Assembles the files of a new lab, and the advice that follows their list. */
+/** Assembles the files of a new lab or example, and the advice that follows their list. */
 import { readFileSync } from 'node:fs'
 import { getResourcePath } from '../../content-paths.ts'
 import { findOrreryCommand } from '../../orrery-command.ts'
@@ -7,6 +7,8 @@ import type { TemplateName } from '../args/template.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 
 export interface Template {
+  /** An example is a client of a shipped lab. */
+  readonly kind: 'lab' | 'example'
   readonly files: Readonly<Record<string, string>>
   readonly advice: readonly string[]
 }
@@ -24,15 +26,22 @@ const libraryTypesAdvice = [
   '  npm install --save-dev hono @types/pg',
 ]
 
+/** The README's commands start this copy of Orrery. */
+function readOwnFiles(labsFolder: string, name: TemplateName): Template['files'] {
+  const files = readTextFolder(getResourcePath(labsFolder, 'templates', name))
+  const readme = files['README.md']!.replace(/^orrery /gm, () => `${findOrreryCommand()} `)
+  return { ...files, 'README.md': readme }
+}
+
 function readProgramTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
   const read = (file: string): string =>
     readFileSync(getResourcePath(labsFolder, 'starters', 'languages', 'python', file), 'utf8')
   const helpers = Object.entries(starterFiles).map(([file, source]) => [file, read(source)])
-  const own = readTextFolder(getResourcePath(labsFolder, 'templates', name))
-  const readme = own['README.md']!.replace(/^orrery /gm, () => `${findOrreryCommand()} `)
-  const [, commands] = /```sh\n(.*?)\n```/s.exec(readme)!
+  const own = readOwnFiles(labsFolder, name)
+  const [, commands] = /```sh\n(.*?)\n```/s.exec(own['README.md']!)!
   return {
-    files: { ...own, ...Object.fromEntries(helpers), 'README.md': readme },
+    kind: 'lab',
+    files: { ...own, ...Object.fromEntries(helpers) },
     advice: [
       'Find the first bug of the flawed program:',
       ...[`cd ${folder}`, ...commands!.split('\n')].map((command) => `  ${command}`),
@@ -44,7 +53,12 @@ function readProgramTemplate(labsFolder: string, name: TemplateName, folder: str
 /** `folder` is quoted for a shell. */
 export function readTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
   if (name === 'webhook' || name === 'job') return readProgramTemplate(labsFolder, name, folder)
+  if (name === 'kafka-streams' || name === 'kafka-connect') {
+    const advice = ['README.md has the commands that run it.']
+    return { kind: 'example', files: readOwnFiles(labsFolder, name), advice }
+  }
   return {
+    kind: 'lab',
     files: readLabFiles(labsFolder, name === 'http' ? '_starter-http' : '_starter').files,
     advice: [
       'Run it once:',
