@@ -37,6 +37,8 @@ export const customLabMethods = {
       /** Null deletes the file and keeps a backup. `lab.ts` cannot be deleted. */
       text: sourceTextSchema.nullable(),
       baseHash: editBaseHashSchema,
+      /** The earlier text of `lab.ts`, if a deletion also changes it. The backup includes it. */
+      definition: sourceTextSchema.optional(),
     }),
     result: z.object({}),
     says: 'Saves a file of a custom lab. A `labChanged` event then delivers the new description.',

@@ -23,7 +23,7 @@ test('allows editing every file of a custom lab and no file of a shipped lab', a
     expect('exercises.ts' in copy.definition).toBe(true)
 
     expect(await trySave('lab.ts', '// mine', 'outbox')).toBe(
-      'invalid: outbox is not a custom lab and cannot be changed. Copy it and edit the copy.',
+      'invalid: outbox is not a custom lab and cannot be changed. Copy a shipped lab and edit the copy, or restore a lab that you have removed.',
     )
     expect(await trySave('lab.ts', null)).toBe(
       'invalid: lab.ts cannot be deleted because every lab requires it.',

@@ -24,7 +24,7 @@ export function createCustomLabHandlers(
     if (customLabs.has(id)) return
     throw createOrreryError(
       'invalid',
-      `${id} is not a custom lab and cannot be changed. Copy it and edit the copy.`,
+      `${id} is not a custom lab and cannot be changed. Copy a shipped lab and edit the copy, or restore a lab that you have removed.`,
     )
   }
   return {
@@ -73,7 +73,7 @@ export function createCustomLabHandlers(
         )
         return copy
       }),
-    saveLabFile: async ({ lab, file, text, baseHash }) => {
+    saveLabFile: async ({ lab, file, text, baseHash, definition }) => {
       requireCustomLab(lab)
       if (text === null && file.toLowerCase() === 'lab.ts') {
         throw createOrreryError(
@@ -96,7 +96,7 @@ export function createCustomLabHandlers(
         if (deleted !== null)
           files.backups.add(
             `labs/${lab}`,
-            { [file]: deleted },
+            { [file]: deleted, ...(definition !== undefined && { 'lab.ts': definition }) },
             { reason: 'delete' },
             `${file} was not deleted`,
           )

@@ -62,7 +62,7 @@ export class TextFileStore {
       this.#unreadable.add(file)
       const message =
         error instanceof TextEncodingError
-          ? `${error.message} The file was left unchanged.`
+          ? `${error.message} The file was left unchanged, and what you see and run does not include it.`
           : `${name} could not be read and was left unchanged: ${describeFsError(error)}.`
       this.#notify(message, file)
       return null

@@ -92,6 +92,17 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({ 
     expect(existsSync(path.join(labs, 'my-retry', 'services', 'audit.ts'))).toBe(false)
   })
 
+  await test.step('its backup also restores its entry in lab.ts', async () => {
+    expect(text('lab.ts')).not.toContain('audit')
+    await page.keyboard.press('Escape')
+    await panes.chooseIn(/^File: /, 'Restore a backup')
+    const backups = page.getByRole('dialog')
+    await expect(backups).toContainText('Before deleting services/audit.ts')
+    await backups.getByRole('button', { name: /^Restore/ }).click()
+    await expect.poll(() => text('lab.ts')).toContain('audit')
+    await openDialog(page)
+  })
+
   await test.step('the lab is deleted after a confirmation and then restored', async () => {
     await dialog.getByRole('button', { name: 'Delete this lab' }).press('Enter')
     await page.keyboard.press('Enter')

@@ -8,6 +8,15 @@ test('a card is added, answered, and edited without losing its rating', async ({
   await button('Add a card').dblclick()
   await dialog.getByLabel('Question').fill('What is 2*3*4?')
   await dialog.getByLabel('Answer').fill('24')
+  await expect(dialog.getByRole('alert')).toHaveText('Choose a subject to save the card.')
+
+  // Closing the form and reloading the window both keep the text.
+  await page.keyboard.press('Escape')
+  await expect(button('Continue the card')).toBeVisible()
+  await button('Add a card').click()
+  await expect(dialog.getByLabel('Answer')).toHaveValue('24')
+  await page.reload()
+  await button('Continue the card').click()
   await dialog.getByRole('combobox').click()
   await page.getByRole('option', { name: 'Retry', exact: true }).click()
   await button(/^Save/).click()
@@ -35,5 +44,6 @@ test('a card is added, answered, and edited without losing its rating', async ({
   }
   await page.reload()
   await expect(own).toContainText('four factorial')
+  await expect(button('Continue the card')).toHaveCount(0)
   await expect(button('Review cards')).toHaveCount(0)
 })

@@ -40,13 +40,27 @@ desktopTest('own notes are paired, marked, and reloaded', async ({ orrery }, inf
   writeFileSync(file, text.replace('dead', 'down'))
   await expect.poll(readMarked).toBe('If payments is down, stop calling it for a while')
 
+  await desktopTest.step('a wider highlight does not hide the note', async () => {
+    const paragraph = page.getByText('If payments is down')
+    await paragraph.selectText()
+    await button('Highlight').click()
+    await expect.poll(() => page.evaluate(() => CSS.highlights.get('mark')?.size)).toBe(1)
+    const { x, y } = await page.evaluate(() => {
+      const [range] = CSS.highlights.get('mark-with-note')!
+      return (range as Range).getClientRects()[0]!.toJSON()
+    })
+    await page.mouse.click(x + 4, y + 8)
+    await expect(page.getByRole('textbox', { name: 'Your note' })).toHaveValue(/zebras/)
+    await button('Done').click()
+  })
+
   await page.getByText('Basically a fuse.').selectText()
   await button('Make a card').click()
   await page.getByRole('textbox', { name: 'Question' }).fill('What is a breaker?')
   await page.keyboard.press('ControlOrMeta+Enter')
   await page.getByRole('link', { name: /^Review/ }).click()
   await expect(button('Circuit breaker 1')).toBeVisible()
-  await expect(page.locator('.mark-entry')).toContainText('Ask about <b>zebras</b>')
+  await expect(page.locator('.mark-entry', { hasText: 'Ask about <b>zebras</b>' })).toBeVisible()
   await page.keyboard.press('ControlOrMeta+K')
   await page.getByRole('combobox').fill('zebras')
   await page.getByRole('option', { name: /zebras/ }).click()

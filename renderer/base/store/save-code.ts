@@ -47,11 +47,13 @@ export function queueLabFiles(
 ): Partial<LabState> {
   const lab = contents.summary.id
   const definition = { ...contents.definition }
+  // A deleted service can be restored only together with its entry in `lab.ts`.
+  const earlier = 'lab.ts' in changes && { definition: definition['lab.ts'] }
   for (const [file, text] of Object.entries(changes)) {
     if (text === null) delete definition[file]
     else definition[file] = text
     codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
-      getRpcClient().saveLabFile({ lab, file, text, baseHash }),
+      getRpcClient().saveLabFile({ lab, file, text, baseHash, ...(text === null && earlier) }),
     )
   }
   customLabDefinitionStore.set({ lab, files: definition })

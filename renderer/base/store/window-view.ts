@@ -24,6 +24,7 @@ export type DialogId =
   | 'earlier-work'
   | 'export-project'
   | 'own-lab'
+  | 'own-note'
 
 export const windowViewStore = createStore<{
   view: WindowViewId

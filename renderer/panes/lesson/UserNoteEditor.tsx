@@ -17,29 +17,27 @@ export function UserNoteEditor({ lab, text: savedText }: { lab: string; text: st
     if (!noteDrafts.hasUnsent(lab)) setText(savedText)
   }, [lab, savedText])
   return (
-    <section aria-labelledby="note-own">
-      <h2 id="note-own">{t('note.yourNote')}</h2>
-      <div className="own-note">
-        {isPreview ? (
-          <div className="own-note-text">
-            <MarkdownBlocks blocks={parseMarkdownBlocks(text)} context={emptyLessonContext} />
-          </div>
-        ) : (
-          <textarea
-            aria-labelledby="note-own"
-            value={text}
-            rows={Math.min(24, Math.max(4, text.split('\n').length + 1))}
-            placeholder={t('note.notePlaceholder')}
-            onChange={({ target: { value } }) => {
-              setText(value)
-              editUserNote(lab, value, () => updateCachedUserNote(lab, value))
-            }}
-          />
-        )}
-        <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setPreview(!isPreview)}>
-          {isPreview ? t('note.edit') : t('note.preview')}
-        </Button>
-      </div>
-    </section>
+    <div className="own-note">
+      {isPreview ? (
+        <div className="own-note-text">
+          <MarkdownBlocks blocks={parseMarkdownBlocks(text)} context={emptyLessonContext} />
+        </div>
+      ) : (
+        <textarea
+          aria-label={t('note.yourNote')}
+          data-first-focus
+          value={text}
+          rows={Math.min(24, Math.max(4, text.split('\n').length + 1))}
+          placeholder={t('note.notePlaceholder')}
+          onChange={({ target: { value } }) => {
+            setText(value)
+            editUserNote(lab, value, () => updateCachedUserNote(lab, value))
+          }}
+        />
+      )}
+      <Button weight="quiet" disabled={text.trim() === ''} onClick={() => setPreview(!isPreview)}>
+        {isPreview ? t('note.edit') : t('note.preview')}
+      </Button>
+    </div>
   )
 }

@@ -4,7 +4,7 @@ import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore, showLabLayout } from '../../base/store/lab-layout.ts'
 import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
-import { showWindowView } from '../../base/store/window-view.ts'
+import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
 import { createStore } from '../../create-store.ts'
 
 /** The parts of a lab that contain text. */
@@ -27,14 +27,15 @@ export const lessonNavigationStore = createStore<{
   scrollTarget: null,
 })
 
+const isLessonBesidePanes = (): boolean =>
+  labLayoutStore.get().layout === 'explore' && !panesStore.get().showsAllPanes
+
 /** Opens a part in the layout that shows it, and optionally scrolls to a target in it. */
 export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | null = null): void {
   labStore.set({ isEmbedded: false })
-  const { showsAllPanes } = panesStore.get()
-  const isBesidePanes = labLayoutStore.get().layout === 'explore' && !showsAllPanes
   if (labStore.get().contents?.challenge) panesStore.set({ showsAllPanes: false })
   else if (part === 'cards') showLabLayout('cards')
-  else if (!isBesidePanes) showLabLayout('read')
+  else if (!isLessonBesidePanes()) showLabLayout('read')
   showWindowView('note')
   sdkReferenceStore.set({ request: null })
   lessonNavigationStore.set({ part, scrollTarget: target })
@@ -75,5 +76,8 @@ export function showLessonHeading(id: string): void {
 
 /** Opens the user's note and focuses it. */
 export function showUserNote(): void {
-  showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
+  // Read would replace the run that the user wants to write about.
+  if (labLayoutStore.get().layout !== 'read' && !isLessonBesidePanes())
+    windowViewStore.set({ dialog: 'own-note' })
+  else showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
 }

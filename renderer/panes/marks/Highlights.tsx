@@ -54,9 +54,11 @@ export function Highlights({ area }: { area: RefObject<HTMLElement | null> }) {
         return
       const contains = ({ left, right, top, bottom }: DOMRect) =>
         x >= left && x <= right && y >= top && y <= bottom
-      const [mark] =
-        [...ranges].findLast(([, range]) => range && [...range.getClientRects()].some(contains)) ??
-        []
+      // A wider highlight must not hide one inside it, which has no other place to click.
+      const [mark] = [...ranges]
+        .filter(([, range]) => range && [...range.getClientRects()].some(contains))
+        .map(([clicked]) => clicked)
+        .sort((a, b) => a.quote.length - b.quote.length || b.note.length - a.note.length)
       if (mark) markStore.set({ edited: mark.id })
     }
     element.addEventListener('click', open)

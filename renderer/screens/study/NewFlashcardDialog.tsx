@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import type { StudyCard } from '../../../app/contract/study.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
@@ -10,11 +10,13 @@ import { useStore } from '../../create-store.ts'
 import { saveCustomCard } from './custom-cards.ts'
 import { flashcardStore } from './flashcard-store.ts'
 import { findSubjectOfNote, useSubjects } from './subjects.ts'
+import { findTypedFields, keepTypedFields, offerUnsavedCard } from './unsaved-card.ts'
 import './study.css'
 
 /** A dialog for writing a card or editing one. */
 export function NewFlashcardDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const draft = useStore(flashcardStore, (state) => state.draft)
+  useEffect(() => void (open || offerUnsavedCard()), [open])
   return (
     <Dialog
       open={open}
@@ -38,15 +40,22 @@ const escapeProducts = (text: string): string =>
   text.replace(/(`+)[^`]*\1|(?<=[\w)])\*(?=[\w(])/g, (found) => (found === '*' ? '\\*' : found))
 
 function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
-  const [question, setQuestion] = useState(draft.question)
-  const [answer, setAnswer] = useState(draft.answer)
+  const typed = findTypedFields(draft)
+  const [question, setQuestion] = useState((typed ?? draft).question)
+  const [answer, setAnswer] = useState((typed ?? draft).answer)
   const [isSaving, setSaving] = useState(false)
   const isHeld = useStore(heldSaveStore, ({ attempts }) => attempts.length > 0)
   const form = useRef<HTMLFormElement>(null)
   const { subjects } = useSubjects()
   const isEdit = draft.id !== undefined
   const [lab, setLab] = useState(
-    isEdit ? draft.lab : (findSubjectOfNote(draft.lab, subjects)?.id ?? draft.lab),
+    typed?.lab ?? (isEdit ? draft.lab : (findSubjectOfNote(draft.lab, subjects)?.id ?? draft.lab)),
+  )
+  // A card that is being saved needs no copy, because the save is repeated until it succeeds.
+  const isUnsaved = !isSaving && (question !== draft.question || answer !== draft.answer)
+  useEffect(
+    () => keepTypedFields(draft, isUnsaved ? { lab, question, answer } : null),
+    [draft, isUnsaved, lab, question, answer],
   )
   // The question occupies one line in the card's Markdown file.
   const singleLine = escapeProducts(question).replace(/\s+/g, ' ').trim()
@@ -58,7 +67,8 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
       (isEdit ? singleLine !== draft.question : !!draft.source) &&
       !!cards?.some((card) => card.lab === lab && card.question === singleLine),
   )
-  const isComplete = !isTaken && lab !== '' && singleLine !== '' && answer.trim() !== ''
+  const hasText = singleLine !== '' && answer.trim() !== ''
+  const isComplete = !isTaken && lab !== '' && hasText
   const save = async () => {
     if (!isComplete || isSaving) return
     setSaving(true)
@@ -87,7 +97,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
           {t('highlights.subject')}
           <Select
             label={t('highlights.subject')}
-            placeholder={t('highlights.subject')}
+            placeholder={t('study.chooseSubject')}
             value={lab}
             onChange={setLab}
             options={subjects
@@ -121,6 +131,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
       </label>
       <p className="dim">{t('study.cardMarkdown')}</p>
       {isTaken && <p role="alert">{t('highlights.questionExists')}</p>}
+      {hasText && lab === '' && <p role="alert">{t('study.cardNeedsSubject')}</p>}
       {isSaving && isHeld && <p role="status">{t('study.cardWaits')}</p>}
       <footer>
         <Button weight="primary" type="submit" disabled={!isComplete || isSaving}>

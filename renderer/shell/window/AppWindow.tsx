@@ -10,6 +10,7 @@ import { useStore } from '../../create-store.ts'
 import { NewFileDialog } from '../../panes/editor/NewFileDialog.tsx'
 import { ProjectDialog } from '../../panes/export/ProjectDialog.tsx'
 import { SimulationModelDialog } from '../../panes/lesson/SimulationModelDialog.tsx'
+import { UserNoteDialog } from '../../panes/lesson/UserNoteDialog.tsx'
 import { SweepDialog } from '../../panes/sweep/SweepDialog.tsx'
 import { useAnswerAddress } from '../../screens/answer/use-answer-address.ts'
 import { LabSwitcherDialog } from '../../screens/catalog/LabSwitcherDialog.tsx'
@@ -136,6 +137,7 @@ function Dialogs() {
       <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
       <SweepDialog open={dialog === 'search'} onClose={close} />
       <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <UserNoteDialog open={dialog === 'own-note'} onClose={close} />
       <SameNotesDialog />
       <NewFileDialog open={dialog === 'new-file'} onClose={close} />
       <SystemDialogs />

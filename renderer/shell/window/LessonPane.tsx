@@ -103,9 +103,10 @@ function NoteDock({ contents }: { contents: LabContents }) {
   }
   return (
     <div className="note-dock">
-      <div className="prose">
+      <section className="prose" aria-labelledby="note-own">
+        <h2 id="note-own">{t('note.yourNote')}</h2>
         <UserNoteEditor lab={contents.summary.id} text={contents.ownNote} />
-      </div>
+      </section>
       <IconButton icon="cross" label={t('note.closeNote')} onClick={close} />
     </div>
   )

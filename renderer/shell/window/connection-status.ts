@@ -1,7 +1,11 @@
 /** Handles connection changes and notices from the main process. */
 
 import { hasHeldSaves } from '../../base/store/held-saves.ts'
-import { getRpcClient, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import {
+  dismissNoticesByTopic,
+  getRpcClient,
+  showNotice,
+} from '../../base/store/rpc-client-and-notices.ts'
 import { flushPendingSaves } from '../../base/store/save-on-page-leave.ts'
 import { createStore } from '../../create-store.ts'
 import { isDesktopApp } from '../../platform.ts'
@@ -20,7 +24,9 @@ export function watchMainProcessConnection(): void {
   window.addEventListener('beforeunload', (event) => {
     if (connectionStore.get().lost && hasHeldSaves()) event.preventDefault()
   })
-  getRpcClient().on('notice', ({ message, detail }) =>
-    showNotice(message, { detail, isPersistent: true }),
-  )
+  getRpcClient().on('notice', ({ message, detail }) => {
+    // The detail names a file, about which an earlier notice is then no longer true.
+    if (detail) dismissNoticesByTopic(detail)
+    showNotice(message, { detail, topic: detail, isPersistent: true })
+  })
 }

@@ -58,6 +58,7 @@ import { AppWindow } from './AppWindow.tsx'
 import { watchMainProcessConnection } from './connection-status.ts'
 import { rememberExplorePlace, restoreExplorePlace } from './explore-memory.ts'
 import { preloadLabLayout } from './LabLayouts.tsx'
+import { offerReplacedExperiment } from './replaced-experiment.ts'
 import { createUrlWriter } from './url-sync.ts'
 import '../../base/theme/fonts.css'
 import '../../base/theme/tokens.css'
@@ -113,6 +114,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   loadSavedAnswersOnLabOpen()
   autosaveReadingPosition()
   autosaveLastRun()
+  offerReplacedExperiment()
   watchInputs()
   watchLiveRuns()
   void appearanceReady.then(notifyOfInterruptedLiveRun)

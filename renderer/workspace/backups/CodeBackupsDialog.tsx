@@ -120,7 +120,8 @@ function findFirstChange([first]: ApiResult<'previewCodeBackup'>['files']):
   return { file: first.file, line: hunk.line + hunk.lines.findIndex(({ sign }) => sign !== ' ') }
 }
 
-function describeReason({ reason, stage = 1, target, files: [file = ''] }: CodeBackup): string {
+function describeReason({ reason, stage = 1, target, files }: CodeBackup): string {
+  const file = files.find((name) => name !== 'lab.ts') ?? ''
   switch (reason) {
     case 'passed':
       return t('backups.passedStage', { stage })

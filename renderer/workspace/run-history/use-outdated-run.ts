@@ -26,5 +26,8 @@ export function useIsRunOutdated({ countsRefusedRun = false } = {}): boolean {
   const next = getNextRunRequest()
   if (next === null || isRunning || isRunningInBackground) return false
   // In follow mode, the lesson starts the first run itself.
-  return spec === null ? !isLeading : getRunCacheKey(next) !== getRunCacheKey(spec)
+  if (spec === null) return !isLeading
+  // A run of the lesson does not need the user's inputs.
+  const current = isLeading ? [next, getNextRunRequest({ withInputs: false })!] : [next]
+  return current.every((request) => getRunCacheKey(request) !== getRunCacheKey(spec))
 }

@@ -46,6 +46,7 @@ test('filters rows by scope, search terms, and request', () => {
   expect(findRows({ scope: 'all' })).toHaveLength(trace.count)
   expect(findRows({ scope: 'all', text: 'O-1' })).toEqual([1, 2])
   expect(findRows({ text: 'stock taken' })).toEqual([7])
+  expect(findRows({ text: 'error order taken' })).toEqual([8])
   expect(findRows({ scope: 'all', request: 4 })).toEqual([4, 5])
   expect(findRows({ text: 'nothing like it' })).toEqual([])
 })

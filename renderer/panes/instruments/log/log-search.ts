@@ -106,7 +106,9 @@ export class IncrementalLogSearch {
     const { label = '', text = '' } = needsText ? getLogText(trace, row) : {}
     if (terms.length > 0) {
       const kind = label === '' ? '' : trace.kindName(row)
-      const searched = `${lane.name} ${kind} ${label} ${text}`.toLowerCase()
+      const level = getLogLevel(trace, row)
+      const searched =
+        `${level === 'info' ? '' : level} ${lane.name} ${kind} ${label} ${text}`.toLowerCase()
       if (!terms.every((term) => searched.includes(term))) return
     }
     this.keys.push(
