@@ -20,7 +20,7 @@ function writeHistory(folder: string, count: number): void {
     const { lab, question } = cards[index % count]!
     const daysAgo = 400 - 38 * Math.floor(index / count) - ((index * 7) % 31)
     const at = new Date(Date.now() - daysAgo * dayMs).toISOString()
-    return { lab, question, grade: [3, 3, 4, 2, 3, 1, 3][(index * index) % 7], at }
+    return { lab, question, grade: [3, 3, 4, 2, 3, 1, 3][(index + Math.floor(index / 11)) % 7], at }
   })
   mkdirSync(folder, { recursive: true })
   for (const [name, lines] of Object.entries({ cards, reviews })) {
@@ -35,7 +35,7 @@ const measurePages = (count: number, suffix: string): Promise<Sample> =>
     const { page } = await app.launch({ env: { ORRERY_BLANK_WINDOW: '1' } })
     const startMs = performance.now()
     await page.goto(uiUrl)
-    await page.locator('.due').waitFor()
+    await page.locator('.front-review').waitFor()
     const homeMs = performance.now() - startMs
     await page.waitForTimeout(3_000)
     const link = page.locator('.top').getByRole('link', { name: /^Review/ })

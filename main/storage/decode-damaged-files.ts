@@ -26,16 +26,18 @@ const isIntact = (bytes: Buffer): boolean => isUtf8(bytes) && !bytes.includes(0)
 /** Returns the lines that are not blank. */
 export function decodeFileLines(content: Buffer): DecodedLine[] {
   const bytes = toUtf8(content)
-  const lines: DecodedLine[] = []
-  for (let start = 0, number = 1; start < bytes.length; number++) {
-    const newline = bytes.indexOf(0x0a, start)
-    const line = bytes.subarray(start, newline < 0 ? bytes.length : newline)
-    start += line.length + 1
-    const isDamaged = !isIntact(line)
-    const text = isDamaged ? line.toString('latin1') : line.toString().replace(/^\uFEFF|\r$/g, '')
-    if (isDamaged || text.trim() !== '') lines.push({ number, text, isDamaged })
-  }
-  return lines
+  // Decoding a long file line by line is several times slower.
+  const isWhole = isIntact(bytes)
+  return bytes
+    .toString(isWhole ? 'utf8' : 'latin1')
+    .split('\n')
+    .map((raw, index) => {
+      const line = isWhole ? null : Buffer.from(raw, 'latin1')
+      const isDamaged = line !== null && !isIntact(line)
+      const text = isDamaged ? raw : (line?.toString() ?? raw).replace(/^\uFEFF|\r$/g, '')
+      return { number: index + 1, text, isDamaged }
+    })
+    .filter(({ text, isDamaged }) => isDamaged || text.trim() !== '')
 }
 
 /** Joins lines, and keeps the bytes of the damaged ones. */

@@ -76,7 +76,7 @@ export class JsonLinesFile<Value extends object> {
   /** Returns the valid entries, which the caller must not modify. Other lines are reported. */
   all(): Value[] {
     this.#requireReadable()
-    return [...this.#lines.values()].flatMap(({ value }) => value ?? [])
+    return Array.from(this.#lines.values(), ({ value }) => value).filter((value) => value !== null)
   }
 
   /** Returns the entry with a key, or null if there is none or the file cannot be read. */

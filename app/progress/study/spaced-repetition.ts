@@ -90,33 +90,37 @@ class CardHistory {
 type CardHistories = ReadonlyMap<string, CardHistory>
 
 // Every page derives several values from the reviews, so each review is replayed only once.
-const historyAfterReview = new WeakMap<FlashcardReview, CardHistory>()
 const historiesByList = new WeakMap<object, { length: number; histories: CardHistories }>()
+/** The history after each review of the latest list, with which the next list usually begins. */
+const latestSteps: CardHistory[] = []
 
-function extendHistory(histories: CardHistories, review: FlashcardReview): CardHistory {
-  const known = historyAfterReview.get(review)
+function extendHistory(
+  histories: CardHistories,
+  review: FlashcardReview,
+  index: number,
+): CardHistory {
+  const known = latestSteps[index]?.review === review ? latestSteps[index] : undefined
   const key = known?.key ?? formatCardKey(review)
   const previous = histories.get(key)
   if (known !== undefined && known.previous === previous) return known
-  const history = new CardHistory(previous, review, key)
-  historyAfterReview.set(review, history)
-  return history
+  latestSteps[index] = new CardHistory(previous, review, key)
+  return latestSteps[index]
 }
 
 /** Replays the reviews, and yields now and then, so that a window can stay responsive. */
 export function* replayReviews(reviews: readonly FlashcardReview[]): Generator<undefined> {
   if (historiesByList.get(reviews)?.length === reviews.length) return
   const histories = new Map<string, CardHistory>()
-  for (const [index, review] of reviews.entries()) {
-    const history = extendHistory(histories, review)
+  for (let index = 0; index < reviews.length; index++) {
+    const history = extendHistory(histories, reviews[index]!, index)
     histories.delete(history.key)
     histories.set(history.key, history)
-    if (index % 4_000 === 3_999) yield
+    if (index % 500 === 499) yield
   }
   let scheduled = 0
   for (const history of histories.values()) {
     void history.memory
-    if (++scheduled % 1_000 === 0) yield
+    if (++scheduled % 100 === 0) yield
   }
   historiesByList.set(reviews, { length: reviews.length, histories })
 }

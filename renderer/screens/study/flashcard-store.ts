@@ -67,20 +67,29 @@ export const flashcardStore = createStore<{
   draft: null,
 })
 
-const yieldToInput = (): Promise<void> => new Promise((resume) => setTimeout(resume))
+const maxBlockingMs = 40
+
+/** Takes the steps in separate tasks, so that the window can handle input between them. */
+async function runInSlices(steps: Iterable<unknown>): Promise<void> {
+  let startMs = Number.NEGATIVE_INFINITY
+  for (const _ of steps) {
+    if (performance.now() - startMs < maxBlockingMs) continue
+    await new Promise((resume) => setTimeout(resume))
+    startMs = performance.now()
+  }
+}
 
 /** Loads cards and reviews. The previous data stays available until the load completes. */
 export async function loadCardsAndReviews(): Promise<void> {
   try {
     const { cards, reviews: table } = await getRpcClient().study()
-    await yieldToInput()
     const shown = flashcardStore.get().reviews
     // A review that stays the same object is not replayed again.
     const reviews = unpackReviews(table).map((review, index) => {
       const known = shown[index]
       return known?.question === review.question && isSameReview(known, review) ? known : review
     })
-    for (const _ of replayReviews(reviews)) await yieldToInput()
+    await runInSlices(replayReviews(reviews))
     // The user can have rated a card during the replay.
     if (flashcardStore.get().reviews !== shown) return loadCardsAndReviews()
     flashcardStore.set({ cards, reviews })

@@ -30,10 +30,14 @@ export function useMissedSubjects(): readonly MissedSubject[] {
     ...(guide?.missed ?? []).map((question) => ({ kind: 'worksheet' as const, ...question })),
     ...forgotten
       .filter(({ lab }) => lab === id)
-      .map((card) => {
-        const text = inlinesToPlainText(parseInlineMarkdown(card.question))
-        return { kind: 'card' as const, text, card }
-      }),
+      .map((card) => ({
+        kind: 'card' as const,
+        card,
+        // Most pages only count the cards, so the Markdown is parsed on demand.
+        get text(): string {
+          return inlinesToPlainText(parseInlineMarkdown(card.question))
+        },
+      })),
   ]
   return subjects
     .map((subject) => ({ ...subject, missed: listMissed(subject) }))
