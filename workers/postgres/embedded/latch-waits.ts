@@ -9,19 +9,20 @@ import { readNextTransactionId } from './backend-state.ts'
 import type { RecordedEffect } from './effect-log.ts'
 import type { OperatingSystem } from './operating-system.ts'
 import { addresses, firstProcessId } from './pglite-internals.ts'
-import type { MemoryImage } from './tracked-memory.ts'
+import { createPatch, type MemoryImage, type MemoryPatch } from './tracked-memory.ts'
 
-/** The shared memory at the start and at the end of a wait. */
-interface FinishedWait {
-  readonly before: MemoryImage
-  readonly after: MemoryImage
+interface Resumption {
+  readonly suspension: Suspension
+  /** The shared memory at the end of the wait. */
+  readonly sharedMemory: MemoryImage
 }
 
 /** All that is needed to continue a request. */
 export interface Suspension {
   readonly checkpoint: MemoryImage
   readonly effects: readonly RecordedEffect[]
-  readonly earlierWaits: readonly FinishedWait[]
+  /** What other backends changed in the shared memory during each earlier wait. */
+  readonly earlierWaits: readonly MemoryPatch[]
   readonly privateMemory: MemoryImage
   readonly sharedMemory: MemoryImage
   /** The address of the latch that another backend sets to end the wait. */
@@ -62,40 +63,39 @@ const maxSleepingWaits = 50
 export class LatchWaits {
   readonly #system: OperatingSystem
   readonly #checkpoint: MemoryImage | null
-  readonly #resumed: Suspension | null
-  readonly #waits: readonly FinishedWait[]
+  readonly #resumed: Resumption | null
+  /** The number of waits that the request has finished before this execution. */
+  readonly #finishedWaits: number
   #passedWaits = 0
   #nextTransactionId: number
   #hasWritten = false
 
   /** Begins a request in the current process. Without a checkpoint, it cannot be suspended. */
   static start(system: OperatingSystem, takesCheckpoint: boolean): LatchWaits {
-    if (!takesCheckpoint) return new LatchWaits(system, null, null, [])
+    if (!takesCheckpoint) return new LatchWaits(system, null, null)
     system.effects.start([])
-    return new LatchWaits(system, system.memory.save(system.touchWritableRanges()), null, [])
+    return new LatchWaits(system, system.memory.save(system.touchWritableRanges()), null)
   }
 
   /** Returns the current process to its checkpoint. The caller then repeats its request. */
   static resume(system: OperatingSystem, suspension: Suspension): LatchWaits {
     const { memory, shared, effects } = system
     const ranges = system.touchWritableRanges()
-    const wait = { before: suspension.sharedMemory, after: memory.save([shared.usedRange]) }
+    const sharedMemory = memory.save([shared.usedRange])
     memory.restore(suspension.checkpoint, ranges)
     effects.start(suspension.effects)
-    const waits = [...suspension.earlierWaits, wait]
-    return new LatchWaits(system, suspension.checkpoint, suspension, waits)
+    return new LatchWaits(system, suspension.checkpoint, { suspension, sharedMemory })
   }
 
   private constructor(
     system: OperatingSystem,
     checkpoint: MemoryImage | null,
-    resumed: Suspension | null,
-    waits: readonly FinishedWait[],
+    resumed: Resumption | null,
   ) {
     this.#system = system
     this.#checkpoint = checkpoint
     this.#resumed = resumed
-    this.#waits = waits
+    this.#finishedWaits = resumed === null ? 0 : resumed.suspension.earlierWaits.length + 1
     this.#nextTransactionId = readNextTransactionId(system.memory)
   }
 
@@ -108,7 +108,7 @@ export class LatchWaits {
 
   /** Call this when the request has ended. */
   assertAllRepeated(): void {
-    if (this.#passedWaits < this.#waits.length) throw new DivergedBackendError()
+    if (this.#passedWaits < this.#finishedWaits) throw new DivergedBackendError()
   }
 
   /** Implements `WaitLatch`. */
@@ -144,29 +144,40 @@ export class LatchWaits {
       effects.perform(() => {
         env.waitedUs += getWakeUs() - env.timeUs
       })
-    } else if (this.#passedWaits < this.#waits.length) this.#passRepeatedWait()
+    } else if (this.#passedWaits < this.#finishedWaits) this.#passRepeatedWait()
     else this.#suspend(latch, cause, getWakeUs())
   }
 
   #passRepeatedWait(): void {
     const { memory, shared } = this.#system
-    const { before, after } = this.#waits[this.#passedWaits++]!
-    if (this.#passedWaits === this.#waits.length) this.#assertRebuilt()
+    const { suspension, sharedMemory } = this.#resumed!
+    const patch = suspension.earlierWaits[this.#passedWaits++]
     this.#hasWritten = this.hasWritten
-    memory.assume(before)
-    memory.restore(after, [shared.usedRange])
+    if (patch !== undefined) memory.applyPatch(patch)
+    else {
+      this.#assertRebuilt()
+      memory.assume(suspension.sharedMemory)
+      memory.restore(sharedMemory, [shared.usedRange])
+    }
     this.#nextTransactionId = readNextTransactionId(memory)
   }
 
   #assertRebuilt(): void {
     const { memory, effects } = this.#system
-    const { privateMemory, sharedMemory } = this.#resumed!
+    const { privateMemory, sharedMemory } = this.#resumed!.suspension
     const isRebuilt =
       !effects.isRepeating &&
       [privateMemory, sharedMemory].every((image) =>
         [...image].every(([index, chunk]) => memory.equals(index, chunk)),
       )
     if (!isRebuilt) throw new DivergedBackendError()
+  }
+
+  /** A request for a contended row can wait hundreds of times, so it keeps only the changes. */
+  #listFinishedWaits(): readonly MemoryPatch[] {
+    if (this.#resumed === null) return []
+    const { suspension, sharedMemory } = this.#resumed
+    return [...suspension.earlierWaits, createPatch(suspension.sharedMemory, sharedMemory)]
   }
 
   #suspend(latch: number, cause: Suspension['cause'], wakeUs: number): never {
@@ -176,7 +187,7 @@ export class LatchWaits {
     throw new SuspendedError({
       checkpoint: this.#checkpoint,
       effects: effects.stop(),
-      earlierWaits: this.#waits,
+      earlierWaits: this.#listFinishedWaits(),
       privateMemory: memory.save(processes.listPrivateRanges()),
       sharedMemory: memory.save([shared.usedRange]),
       latch,

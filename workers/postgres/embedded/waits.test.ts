@@ -302,3 +302,13 @@ describe('while statements wait', () => {
     ])
   })
 })
+
+test('requests that wait for one row many times all continue, and lose no update', () => {
+  startWait()
+  const jobs = Array.from({ length: 12 }, (_, index) =>
+    scheduler.send(6, new DbSession('order', `writer ${index}`), add(100)),
+  )
+  scheduler.run()
+  expect(jobs.map(({ error }) => error)).toEqual(jobs.map(() => null))
+  expect(readCounter()).toEqual([{ n: 1_211 }])
+})
