@@ -11,6 +11,7 @@ import {
 } from '../../app/contract/data-folder-paths.ts'
 import type { EarlierWork } from '../../app/contract/earlier-work.ts'
 import { parseStoredWorkspaceName } from '../../app/contract/released-workspace-names.ts'
+import type { StudyCard } from '../../app/contract/study.ts'
 import type { WorkspaceSubject } from '../../app/contract/workspace-id.ts'
 import {
   expandSharedFileName,
@@ -61,8 +62,9 @@ export class EarlierWorkFinder {
   /** Returns the earlier work of one lab, or else of all labs. Backups come last in each lab. */
   async find(onlyLab?: string): Promise<FoundWork[]> {
     const stored = this.#sources.files.listStoredWorkspaces()
+    const cardsWithRuns = this.#sources.study.cards.all().filter(({ run }) => run !== undefined)
     const found: FoundWork[] = []
-    for (const lab of onlyLab === undefined ? this.#listLabs(stored) : [onlyLab]) {
+    for (const lab of onlyLab === undefined ? this.#listLabs(stored, cardsWithRuns) : [onlyLab]) {
       const parent = await this.#workspaces.find(lab)
       // While a lab's definition has an error, its exercises are unknown.
       if (parent?.lab.own && (await this.#sources.catalogue.description(parent.lab)).problem)
@@ -72,20 +74,20 @@ export class EarlierWorkFinder {
       found.push(
         ...work.sort((a, b) => (b.summary.at ?? '').localeCompare(a.summary.at ?? '')),
         ...(parent === null ? await this.#findNote(lab) : []),
-        ...(await this.#findInCards(lab, parent)),
+        ...(await this.#findInCards(lab, parent, cardsWithRuns)),
         ...(await this.#findInBackups(lab, parent)),
       )
     }
     return found
   }
 
-  #listLabs(stored: readonly string[]): string[] {
-    const { files, study } = this.#sources
+  #listLabs(stored: readonly string[], cards: readonly StudyCard[]): string[] {
+    const { files } = this.#sources
     const all = new Set([
       ...stored.map(getLabOfWorkspace),
       ...files.listLabsWithUserContent(),
       ...files.backups.listLabs(),
-      ...study.cards.all().map(({ lab }) => lab),
+      ...cards.map(({ lab }) => lab),
     ])
     return [...all].filter((lab) => labIdSchema.safeParse(lab).success).sort()
   }
@@ -175,9 +177,13 @@ export class EarlierWorkFinder {
   }
 
   /** A card whose run can no longer be shown still contains the user's code. */
-  async #findInCards(lab: string, parent: LabWorkspace | null): Promise<FoundWork[]> {
+  async #findInCards(
+    lab: string,
+    parent: LabWorkspace | null,
+    cards: readonly StudyCard[],
+  ): Promise<FoundWork[]> {
     const found: FoundWork[] = []
-    for (const { run, question, ...card } of this.#sources.study.cards.all()) {
+    for (const { run, question, ...card } of cards) {
       const code = run?.code ?? {}
       const files = Object.keys(code)
       if (card.lab !== lab || run === undefined || files.length === 0) continue
