@@ -13,21 +13,7 @@ import {
 } from '../../base/theme/color-scheme.ts'
 import { configureTypeScript } from './typescript/configure.ts'
 import TypeScriptWorker from './typescript/typescript.worker.ts?worker'
-
-/** A lab's first run is normally visible after this delay. */
-const typeWorkerDelayMs = 2_000
-
-/**
- * The TypeScript worker needs half a second of CPU time to start, which would compete with the
- * first run. It is therefore delayed unless the user interacts with the editor.
- */
-const typeWorkerNeeded = new Promise((resolve) => {
-  monaco.editor.onDidCreateEditor((editor) => {
-    editor.onDidFocusEditorText(resolve)
-    editor.onMouseMove(resolve)
-  })
-  setTimeout(resolve, typeWorkerDelayMs)
-})
+import { typeWorkerNeeded, watchTypeWorkerDemand } from './typescript/worker-demand.ts'
 
 // Without this, Monaco would create its worker from a blob: URL, which the content security policy
 // blocks.
@@ -38,6 +24,7 @@ self.MonacoEnvironment = {
       : new EditorWorker(),
 }
 
+watchTypeWorkerDemand()
 configureTypeScript()
 
 const actionIds: Readonly<Record<EditorAction, string>> = {

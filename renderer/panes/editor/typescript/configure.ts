@@ -12,7 +12,12 @@ export function configureTypeScript(): void {
   const defaults = ts.typescriptDefaults
   defaults.setCompilerOptions(compilerOptions)
   defaults.setEagerModelSync(true)
-  defaults.setModeConfiguration({ ...defaults.modeConfiguration, diagnostics: false })
+  // No kind of inlay hint is enabled, and a request for them would wait for the worker.
+  defaults.setModeConfiguration({
+    ...defaults.modeConfiguration,
+    diagnostics: false,
+    inlayHints: false,
+  })
   for (const [name, text] of Object.entries(sdkDeclarations))
     defaults.addExtraLib(text, `file:///node_modules/orrery/${name.replace('orrery', 'index')}`)
   monaco.languages.registerCompletionItemProvider('typescript', importCompletionProvider)

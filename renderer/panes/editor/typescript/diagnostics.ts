@@ -9,6 +9,7 @@ import { flattenDiagnosticMessageText } from 'monaco-editor/languages/features/t
 import type { LabLanguageService } from './language-service.ts'
 import { parseEditorModelUri } from './model-uri.ts'
 import { hasProtoMistake } from './proto-modules.ts'
+import { typeWorkerNeeded } from './worker-demand.ts'
 
 type Model = monaco.editor.ITextModel
 
@@ -55,6 +56,8 @@ function scheduleCheck(cause: keyof typeof timers, delayMs: number): void {
 }
 
 async function checkModels(startedAt: number): Promise<void> {
+  await typeWorkerNeeded
+  if (generation !== startedAt) return
   const models = monaco.editor.getModels().filter(isLabCode)
   if (models.length === 0) return
   // The visible file is checked first.

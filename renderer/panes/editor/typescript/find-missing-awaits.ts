@@ -3,10 +3,12 @@ import * as ts from 'monaco-editor/languages/features/typescript/register'
 import type { AwaitFinder } from '../../../../app/analysis/advice/forgotten-awaits.ts'
 import { monaco } from '../monaco.ts'
 import type { LabLanguageService } from './language-service.ts'
+import { startTypeWorker } from './worker-demand.ts'
 
 const retryDelayMs = 100
 
 async function getLanguageService(): Promise<LabLanguageService> {
+  startTypeWorker()
   for (;;) {
     const getWorker = await ts.getTypeScriptWorker().catch(() => null)
     if (getWorker) return (await getWorker()) as unknown as LabLanguageService
