@@ -54,9 +54,12 @@ const sqlService = new SqlQueryService(new URL('./sql.worker.js', import.meta.ur
 let sharedForwarder: SharedTraceForwarder | null = null
 const worker = new Worker(new URL('./simulation.worker.js', import.meta.url), {
   workerData: files,
-  // The young generation grows only if many objects survive. This limit halves how often large runs
-  // copy their open calls.
-  resourceLimits: { maxOldGenerationSizeMb: 4_096, maxYoungGenerationSizeMb: 96 },
+  // A large young generation halves how often large runs copy their open calls. It stays resident,
+  // so only the process of a single command gets one.
+  resourceLimits: {
+    maxOldGenerationSizeMb: 4_096,
+    maxYoungGenerationSizeMb: files.isWarm ? 24 : 96,
+  },
   env: { TZ: 'UTC' },
 })
 

@@ -33,18 +33,20 @@ test('delays a request by at most one warm-up step and releases unused resources
   }
   const readiness = new WarmUpScheduler(host, enqueue, 50)
   const warm = vi.spyOn(host.pool, 'warm')
+  const prepare = vi.spyOn(host, 'prepare')
   const ready = readiness.notifyActivity()
   await vi.waitFor(() => expect(warm).toHaveBeenCalled(), timeout)
   // PostgreSQL is starting, so this task runs before the remaining steps.
-  await enqueue(async () => expect(warm).toHaveBeenCalledTimes(1))
+  await enqueue(async () => expect(prepare).toHaveBeenCalledTimes(1))
   await ready
-  expect(warm).toHaveBeenCalledTimes(3)
+  expect(prepare).toHaveBeenCalledTimes(2)
+  expect(warm).toHaveBeenCalledTimes(1)
   // After 50 ms of inactivity, everything is released. The next request warms up again.
   const close = vi.spyOn(host.pool, 'close')
   await vi.waitFor(() => expect(close).toHaveBeenCalled(), timeout)
   await queue
   await readiness.notifyActivity()
-  expect(warm).toHaveBeenCalledTimes(5)
+  expect(warm).toHaveBeenCalledTimes(2)
   host.pool.close()
 })
 

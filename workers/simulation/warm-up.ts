@@ -36,10 +36,9 @@ export class WarmUpScheduler {
     this.#runner = runner
     this.#enqueue = enqueue
     this.#idleMs = idleMs
-    const database = () => runner.pool.warm()
     const run = (hasDatabase: boolean) => () => executeWarmUpRun(runner, hasDatabase)
-    // Most labs that use databases have two, plus one for their checks.
-    this.#steps = [run(false), database, database, database, run(true)]
+    // Each database takes about 30 MB, so the preparation of a lab starts any further ones.
+    this.#steps = [run(false), () => runner.pool.warm(), run(true)]
   }
 
   /** Signals a current or expected request. Resolves when the warm-up has finished. */
@@ -77,7 +76,7 @@ export class WarmUpScheduler {
     pool.close()
     checks.close()
     collectGarbage()
-    this.#steps = [() => pool.warm(), () => pool.warm()]
+    this.#steps = [() => pool.warm()]
   }
 }
 

@@ -836,6 +836,21 @@ describe('grading', () => {
     expect(assistant!.sent.at(-1)).toEqual({ type: 'stop', run: 2 })
   })
 
+  test('keeps no idle process while an assistant helps with a submission', () => {
+    const { clock, processes, supervisor } = setUp()
+    const { id: run } = supervisor.grade(submission)
+    processes[0]!.report({ type: 'ready' })
+    for (const done of [1, 2]) {
+      clock.pass(100)
+      processes[0]!.report({ type: 'sweep-progress', run, done, total: 40, violations: 0 })
+    }
+    const { id } = supervisor.run(spec)
+    processes[2]!.report({ type: 'ready' })
+    processes[2]!.report(done(id))
+    clock.pass(200)
+    expect(processes.map(({ killed }) => killed)).toEqual([false, false, true])
+  })
+
   test('prepares an assistant too, and grades where the reference has run', () => {
     const { clock, processes, supervisor } = setUp()
     const first = processes[0]!

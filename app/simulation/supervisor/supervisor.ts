@@ -47,7 +47,7 @@ const handOverMs = 400
 /** A process caches the databases of about this many setups. */
 const maxSetupKeys = 3
 /** An idle process that uses more memory than this is replaced, because it cannot shrink. */
-const maxIdleMemoryMb = 350
+const maxIdleMemoryMb = 290
 /** Its replacement repeats the last run that succeeded within this time. */
 const maxRepeatedMs = 3_000
 /** The last process ends after this much further idle time. */
@@ -470,8 +470,18 @@ class ProcessSupervisor implements Supervisor {
   #scheduleSpares(delayMs = spareDelayMs): void {
     this.#cancelSpare()
     this.#cancelSpare = this.#options.clock.after(delayMs, () => {
-      if (!this.#closed) this.#addSpares()
+      if (this.#closed) return
+      this.#addSpares()
+      this.#endSparesDuringGrading()
     })
+  }
+
+  /** Grading with assistants needs the most memory, and it leaves idle processes behind anyway. */
+  #endSparesDuringGrading(): void {
+    if (!this.#listJobs().some(({ isAssistant }) => isAssistant)) return
+    if (!this.#listJobs().some(({ kind, isAssistant }) => kind === 'judge' && !isAssistant)) return
+    for (const slot of [...this.#slots].filter(isIdle))
+      if (!this.#queries.isUsing(slot.process)) this.#remove(slot)
   }
 
   #begin(slot: ProcessSlot, job: LabProcessJob): void {
