@@ -367,9 +367,9 @@ const targets = [
   {
     name: 'backend',
     title: 'the content index',
-    needs: ['the main process'],
+    needs: ['the lab descriptions'],
     stamp: () => hashFiles([...listMainPrograms(), ...listContent()]),
-    hasOutput: () => existsSync(path.join(out, 'main', 'content-index.bin')),
+    hasOutput: () => existsSync(path.join(out, 'main', 'search-index.bin')),
     build: () => run([path.join(out, 'main', 'index-content.js')]),
   },
   {

@@ -9,6 +9,7 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { setFlagsFromString } from 'node:v8'
 import { app, type BrowserWindow, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
 import { defaultDataFolder } from '../../workers/data-folder.ts'
@@ -41,6 +42,8 @@ const files = positionals.filter(isReplayPath).map(resolveReplayPath)
 const chromiumFolder = createChromiumFolder()
 const log = new LogFile(path.join(chromiumFolder, 'logs', 'orrery.log'))
 
+// This process mostly waits, so a small heap matters more than rare garbage collections.
+setFlagsFromString('--optimize-for-size')
 logErrors(log)
 registerAppScheme()
 // Chromium's files are kept separate from the user's files.
@@ -110,6 +113,7 @@ async function connectBackend(
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
     contentIndexFile: paths.contentIndex,
+    searchIndexFile: paths.searchIndex,
     recordedRunsFolder: paths.recordedRuns,
     fork: createUtilityProcessFactory(paths.labProcess),
     commitFile: paths.commit,

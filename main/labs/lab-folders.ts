@@ -36,6 +36,8 @@ export interface LoadedLab {
   readonly folderProblem?: RunProblem
   /** The {@link hashLabCode} of the files, if the build has computed it. */
   readonly codeHash?: string
+  /** The hash of all files, if the build has computed it. */
+  readonly filesHash?: string
 }
 
 export interface ReplayOrigin {

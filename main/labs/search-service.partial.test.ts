@@ -19,6 +19,7 @@ test('partial results start with the open lab, even if it is indexed last', asyn
     guides: [],
     challenges: { list: () => [] },
     searchPhrases: async () => '',
+    readSearchContent: () => null,
     courseChapters: [],
     glossary: async () => [],
     getCachedDescription: () => undefined,
@@ -32,5 +33,5 @@ test('partial results start with the open lab, even if it is indexed last', asyn
   const { hits, isWhole } = await service.find({ query: "from 'orrery'", lab: 'lab-49' })
   expect(isWhole).toBe(false)
   expect(hits[0]?.lab).toBe('lab-49')
-  await service.prepare()
+  await service.indexer.prepare()
 })

@@ -12,6 +12,7 @@ test('finds build output next to the entry point in a clone and outside the arch
     commit: path.normalize('/clone/out/main/commit.txt'),
     recordedRuns: path.normalize('/clone/out/main/runs'),
     contentIndex: path.normalize('/clone/out/main/content-index.bin'),
+    searchIndex: path.normalize('/clone/out/main/search-index.bin'),
   })
   const archive = path.join('/app', 'resources', 'app.asar')
   const paths = resolveInstallPaths(path.join(archive, 'out', 'main'), '/app/resources')

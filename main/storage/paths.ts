@@ -10,6 +10,7 @@ export interface InstallPaths {
   readonly labProcess: string
   /** The lessons, cards, and guides as the build has parsed them. */
   readonly contentIndex: string
+  readonly searchIndex: string
   readonly patterns: string
   /** The precomputed lab descriptions. */
   readonly descriptions: string
@@ -31,6 +32,7 @@ export function resolveInstallPaths(entryFolder: string, resources?: string): In
     renderer: path.join(out, 'renderer'),
     labProcess: path.join(unpacked, 'workers', 'lab.process.js'),
     contentIndex: path.join(entryFolder, 'content-index.bin'),
+    searchIndex: path.join(entryFolder, 'search-index.bin'),
     patterns: existsSync(shipped) ? shipped : path.join(path.dirname(out), 'patterns'),
     descriptions: path.join(entryFolder, 'descriptions.json'),
     recordedRuns: path.join(entryFolder, 'runs'),

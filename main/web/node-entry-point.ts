@@ -80,6 +80,7 @@ async function start(settings: Settings): Promise<void> {
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
     contentIndexFile: paths.contentIndex,
+    searchIndexFile: paths.searchIndex,
     recordedRunsFolder: paths.recordedRuns,
     commitFile: paths.commit,
     fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),

@@ -24,7 +24,7 @@ const service = new SearchService(
 const search = async (query: string, course?: string) =>
   (await service.find({ query, lab: null, course })).hits
 
-beforeAll(() => service.prepare(), 120_000)
+beforeAll(() => service.indexer.prepare(), 120_000)
 
 test('every lab, guide, and challenge has phrases in search-phrases.md that find it', async () => {
   const phrases = parseSearchPhrases(await repository.searchPhrases())

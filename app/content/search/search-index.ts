@@ -1,7 +1,8 @@
 /** Provides ranked full-text search. It never matches a different word, however similar. */
 
-import MiniSearch, { type Query, type SearchResult } from 'minisearch'
+import type { Query, SearchResult } from 'minisearch'
 import { extractSearchSnippet, extractSearchTerms } from './snippet.ts'
+import { StorableMiniSearch, type StoredMiniSearch } from './storable-mini-search.ts'
 import { containsPhrase, listWordForms, splitIntoWords, startsWithPhrase } from './word-forms.ts'
 
 /** The document kinds, in the order in which equally ranked hits are shown. */
@@ -78,6 +79,13 @@ interface IndexedDocument<Place> extends SearchDocument<Place> {
   readonly id: number
 }
 
+export interface StoredSearchIndex<Place> {
+  readonly search: StoredMiniSearch
+  readonly documents: Map<number, IndexedDocument<Place>>
+  readonly idsByOwner: Map<string, readonly number[]>
+  readonly lastId: number
+}
+
 const maxHitsPerKind = 5
 const maxPhraseCandidates = 300
 const minPartialShare = 0.6
@@ -97,16 +105,33 @@ const stopWords = new Set(
 export const isSignificant = (word: string): boolean => word.length > 1 && !stopWords.has(word)
 
 export class SearchIndex<Place> {
-  readonly #search = new MiniSearch<IndexedDocument<Place>>({
+  readonly #search = new StorableMiniSearch<IndexedDocument<Place>>({
     fields: ['title', 'text'],
     tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
     processTerm: (word) => [...extractSearchTerms(word)],
-    searchOptions: { processTerm: (word) => extractSearchTerms(word)[0] ?? null },
+    searchOptions: { processTerm: (word): string | null => this.#prepareQueryTerm(word) },
   })
-  readonly #documents = new Map<number, IndexedDocument<Place>>()
+  #documents = new Map<number, IndexedDocument<Place>>()
   /** The document IDs of each owner. */
-  readonly #idsByOwner = new Map<string, readonly number[]>()
+  #idsByOwner = new Map<string, readonly number[]>()
   #lastId = 0
+
+  save(): StoredSearchIndex<Place> {
+    return {
+      search: this.#search.save(),
+      documents: this.#documents,
+      idsByOwner: this.#idsByOwner,
+      lastId: this.#lastId,
+    }
+  }
+
+  /** The index must be empty. It takes ownership of `stored`. */
+  restore(stored: StoredSearchIndex<Place>): void {
+    this.#search.restore(stored.search)
+    this.#documents = stored.documents
+    this.#idsByOwner = stored.idsByOwner
+    this.#lastId = stored.lastId
+  }
 
   /** Replaces all documents of an owner. */
   setDocuments(owner: string, documents: readonly SearchDocument<Place>[]): void {
@@ -174,6 +199,12 @@ export class SearchIndex<Place> {
       hits.set(getDuplicateKey(hit), hit)
     }
     return groupHitsByKind([...hits.values()], query)
+  }
+
+  #prepareQueryTerm(word: string): string | null {
+    const [term = null] = extractSearchTerms(word)
+    if (term !== null) this.#search.readTermsStartingWith(term)
+    return term
   }
 
   #containsText(id: number, query: string): boolean {

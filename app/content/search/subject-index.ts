@@ -12,13 +12,15 @@ export interface Subject extends SearchDocument<SearchHitLocation> {
   readonly phrases?: readonly string[] | undefined
 }
 
+export type StemCounts = ReadonlyMap<string, number>
+
 interface IndexedSubject {
   readonly subject: Subject
   readonly phrases: readonly { readonly text: string; readonly stems: ReadonlySet<string> }[]
   /** The stems of the title, the summary, and all phrases. */
   readonly stems: ReadonlySet<string>
   /** How often each stem occurs in the subject's lesson or brief. */
-  readonly counts: Map<string, number>
+  counts: StemCounts
 }
 
 const maxHits = 4
@@ -80,15 +82,26 @@ export class SubjectIndex {
 
   /** Adds a subject's full text, which supports its phrases but is never displayed. */
   setText(lab: string, text: string): void {
-    const counts = this.#subjects.find(({ subject }) => subject.lab === lab)?.counts
-    if (counts === undefined) return
-    counts.clear()
+    const indexed = this.#subjects.find(({ subject }) => subject.lab === lab)
+    if (indexed === undefined) return
+    const counts = new Map<string, number>()
     const words = new Map<string, number>()
     for (const word of splitIntoWords(text)) words.set(word, (words.get(word) ?? 0) + 1)
     for (const [word, count] of words) {
       const stem = this.#toStem(word)
       counts.set(stem, (counts.get(stem) ?? 0) + count)
     }
+    indexed.counts = counts
+  }
+
+  /** Returns what `setText` has computed, by the IDs of the subjects. */
+  saveTexts(): ReadonlyMap<string, StemCounts> {
+    return new Map(this.#subjects.map(({ subject, counts }) => [subject.id, counts]))
+  }
+
+  restoreTexts(stored: ReadonlyMap<string, StemCounts>): void {
+    for (const indexed of this.#subjects)
+      indexed.counts = stored.get(indexed.subject.id) ?? indexed.counts
   }
 
   /**
