@@ -1,6 +1,7 @@
 /** Prepares the builds that are measured, and runs a suite against one of them. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { createRequire, isBuiltin } from 'node:module'
 import os from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -70,18 +71,25 @@ export function updateBuild(folder: string, target: 'workers' | 'all'): void {
 export async function loadSuite(root: string, folder: string, name: string): Promise<() => Sample> {
   const sources = path.join(root, 'bench')
   const file = path.join(folder, 'out', '.bench', `${name}.mjs`)
+  // The helpers of the tests can need a package that an older commit lacks.
+  const resolvePackage = (id: string) => {
+    const isMissing = !id.includes('/') && !existsSync(path.join(folder, 'node_modules', id))
+    if (isBuiltin(id) || !isMissing) return { id, external: true }
+    return { id: pathToFileURL(createRequire(`${root}/`).resolve(id)).href, external: true }
+  }
   const resolveId = (id: string, importer = '') => {
+    if (!id.startsWith('.') && !path.isAbsolute(id)) return resolvePackage(id)
     const isMeasured = path.dirname(importer) === sources && /^\.\.\/(app|workers)\//.test(id)
     if (!isMeasured) return null
     const source = path.join(folder, 'bench', id)
     // Older commits have no layers in `app`, so `app/model/trace` is `app/trace` there.
     const older = path.join(folder, 'bench', id.replace(/app\/\w+/, 'app'))
-    return [source, older].find((candidate) => existsSync(candidate)) ?? null
+    const withoutJudging = path.join(folder, 'bench', id.replace('/judging', ''))
+    return [source, withoutJudging, older].find((candidate) => existsSync(candidate)) ?? null
   }
   await build({
     input: path.join(sources, `${name}.ts`),
     platform: 'node',
-    external: (id) => !id.startsWith('.') && !path.isAbsolute(id),
     plugins: [{ name: 'measured-build', resolveId }],
     output: { file, codeSplitting: false },
   })

@@ -9,7 +9,7 @@ const dayMs = 86_400_000
 const labs = ['retry', 'caching', 'sharding', 'replication', 'idempotency']
 
 /** Each card has ten reviews, whose dates and grades differ between cards. */
-function writeHistory(folder: string, count: number): void {
+export function writeHistory(folder: string, count: number): void {
   const cards = Array.from({ length: count }, (_, index) => ({
     lab: labs[index % labs.length]!,
     question: `What happens in case ${index} if the response is lost after the commit?`,

@@ -19,7 +19,7 @@ const repetitions = 2
 const verdict = '.edit-outcome:not(:has(> p.dim)) .result-verdict:not([data-status=running])'
 
 /** Adds a statement at the end of the open file, and runs it without a pause. */
-async function timeEdit(page: Page, number: number, typingMs: number): Promise<number> {
+export async function timeEdit(page: Page, number: number, typingMs: number): Promise<number> {
   const line = `\nconsole.log('edit ${number}')`
   await page.locator('.view-lines').last().click({ force: true })
   await page.keyboard.press('Control+End')
@@ -40,11 +40,15 @@ async function timeSend(page: Page): Promise<number> {
   return ms
 }
 
-async function measureLab(page: Page, lab: string): Promise<Sample> {
+export async function openInExplore(page: Page, lab: string): Promise<void> {
   await timeNextFigure(page, () => followLink(page, `#${lab}`))
   await page.locator('header').getByText('Explore', { exact: true }).click()
   await page.getByRole('tab', { name: /^Code/ }).click()
   await page.locator('.view-line').first().waitFor()
+}
+
+async function measureLab(page: Page, lab: string): Promise<Sample> {
+  await openInExplore(page, lab)
   const first = await timeEdit(page, 0, firstTypingMs)
   const later: number[] = []
   for (let edit = 1; edit <= repetitions; edit++)

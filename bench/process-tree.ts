@@ -48,3 +48,14 @@ export async function measureProcessTreeCpuMs(
   await (typeof period === 'number' ? setTimeout(period) : period())
   return files.reduce((sum, file, index) => sum + Math.max(0, readMs(file) - before[index]!), 0)
 }
+
+/** Returns the highest proportional set size that a task causes, from several samples a second. */
+export async function measureProcessTreePeakMb(
+  root: number,
+  task: () => Promise<unknown>,
+): Promise<number> {
+  let peakMb = 0
+  const timer = setInterval(() => (peakMb = Math.max(peakMb, readProcessTreeMb(root))), 400)
+  await task().finally(() => clearInterval(timer))
+  return Math.max(peakMb, readProcessTreeMb(root))
+}

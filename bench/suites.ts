@@ -111,6 +111,28 @@ export const suites: readonly Suite[] = [
     ],
   },
   {
+    name: 'solve',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'solve-memory',
+        title: 'Peak memory while a rebuild of the shop is checked',
+        unit: 'MB',
+      },
+    ],
+  },
+  {
+    name: 'first-use',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'first-search',
+        title: 'The first search after the start, until it shows a line of code',
+      },
+      { id: 'first-edit', title: 'The first edit after the start, in the shop' },
+    ],
+  },
+  {
     name: 'stepping',
     needsWindow: true,
     rows: [
@@ -280,6 +302,32 @@ export const suites: readonly Suite[] = [
         id: 'cards-block',
         title: 'The longest time for which those pages block the window',
         baseline: { id: 'cards-block-usual', name: '50 cards' },
+      },
+    ],
+  },
+  {
+    name: 'stored-work',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'stored-search',
+        title: 'The first search with 5,000 cards and the notes of 100 removed labs',
+        baseline: { id: 'stored-search-usual', name: 'a hundredth of that data' },
+      },
+      {
+        id: 'stored-earlier',
+        title: 'Listing the earlier work in that data',
+        baseline: { id: 'stored-earlier-usual', name: 'a hundredth of it' },
+      },
+    ],
+  },
+  {
+    name: 'locks',
+    rows: [
+      {
+        id: 'locks',
+        title: '100 transactions on three rows with 50 connections, on the command line',
+        baseline: { id: 'locks-usual', name: 'four connections' },
       },
     ],
   },
