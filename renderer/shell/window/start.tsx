@@ -73,6 +73,8 @@ import '../../base/theme/forced-colors.css'
 const maxStartupWaitMs = 250
 
 export async function startRenderer(client: ApiClient): Promise<void> {
+  // The first use of each storage blocks until the main process answers, and calls make that busy.
+  void [localStorage.length, sessionStorage.length]
   setRpcClient(client)
   watchMainProcessConnection()
   client.on('saveRequested', () => void flushPendingSaves().finally(() => client.confirmSaved()))
