@@ -9,7 +9,6 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { setFlagsFromString } from 'node:v8'
 import { app, type BrowserWindow, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
 import { defaultDataFolder } from '../../workers/data-folder.ts'
@@ -42,8 +41,6 @@ const files = positionals.filter(isReplayPath).map(resolveReplayPath)
 const chromiumFolder = createChromiumFolder()
 const log = new LogFile(path.join(chromiumFolder, 'logs', 'orrery.log'))
 
-// This process mostly waits, so a small heap matters more than rare garbage collections.
-setFlagsFromString('--optimize-for-size')
 logErrors(log)
 registerAppScheme()
 // Chromium's files are kept separate from the user's files.
