@@ -281,3 +281,19 @@ test('exchanges JSON messages with the SDK', async () => {
   for (const mixed of [{ order: sdkPublisher }, { shipping: sdkConsumer }])
     expect((await run({ services: { ...services, ...mixed } })).texts).toEqual(['1', '2', '3'])
 })
+
+test('a header can hold a date or bytes, and a map causes one warning', async () => {
+  const worker = `import amqp from 'amqplib'
+import { handle, log } from 'orrery'
+const connection = await amqp.connect('amqp://rabbitmq')
+const channel = await connection.createChannel()
+await channel.assertQueue('jobs')
+await channel.consume('jobs', ({ properties }) => log(JSON.stringify(properties.headers)), { noAck: true })
+handle('go', () => {
+  const headers = { at: new Date(0), bytes: Uint8Array.of(7), map: new Map() }
+  channel.sendToQueue('jobs', Buffer.from('job'), { headers })
+})`
+  const { texts } = await run({ services: { worker }, calls: 2 })
+  const headers = '{"at":"1970-01-01T00:00:00.000Z","bytes":{"type":"Buffer","data":[7]},"map":{}}'
+  expect(texts).toEqual([expect.stringContaining('type Map are deprecated'), headers, headers])
+})

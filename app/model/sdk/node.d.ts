@@ -524,6 +524,20 @@ declare module 'node:url' {
 declare module 'node:util' {
   function promisify(task: (...args: any[]) => unknown): (...args: any[]) => Promise<any>
   function callbackify(task: (...args: any[]) => Promise<unknown>): (...args: any[]) => void
+  function deprecate<T extends (...args: any[]) => unknown>(
+    task: T,
+    message: string,
+    code?: string,
+  ): T
+  const types: {
+    isAnyArrayBuffer(value: unknown): value is ArrayBuffer
+    isDataView(value: unknown): value is DataView
+    isDate(value: unknown): value is Date
+    isMap(value: unknown): value is Map<unknown, unknown>
+    isRegExp(value: unknown): value is RegExp
+    isSet(value: unknown): value is Set<unknown>
+    isUint8Array(value: unknown): value is Uint8Array
+  }
   function isDeepStrictEqual(a: unknown, b: unknown): boolean
   function format(...values: unknown[]): string
   function inspect(

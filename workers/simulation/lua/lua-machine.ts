@@ -10,8 +10,8 @@ type ExportName =
   | `lua_push${'nil' | 'number' | 'boolean' | 'lstring' | 'cclosure' | 'lightuserdata'}`
   | `lua_to${'number' | 'boolean' | 'lstring'}`
   | `luaL_${'newstate' | 'openlibs' | 'loadstring' | 'checknumber'}`
-  | ('malloc' | 'free' | 'stackSave' | 'stackRestore' | 'setThrew')
-  | ('emscripten_stack_init' | '__wasm_call_ctors')
+  | ('malloc' | 'free' | 'setThrew' | '__wasm_call_ctors')
+  | ('emscripten_stack_init' | 'emscripten_stack_get_current' | '_emscripten_stack_restore')
 type NativeFunction = (...args: number[]) => number
 type LuaExports = Record<ExportName, NativeFunction> & {
   readonly memory: { readonly buffer: ArrayBuffer }
@@ -57,7 +57,6 @@ export class LuaMachine {
   /** The memory never grows. `onFull` must throw. */
   constructor(wasm: Uint8Array, onFull: () => never) {
     const provided: Record<string, (...args: [number, number, number]) => unknown> = {
-      emscripten_memcpy_js: (to, from, size) => this.#memory.copyWithin(to, from, from + size),
       emscripten_resize_heap: onFull,
       environ_sizes_get: (count, size) => {
         for (const pointer of [count, size]) this.#memory.writeUInt32LE(0, pointer)
@@ -67,12 +66,12 @@ export class LuaMachine {
         throw longJump
       },
       invoke_vii: (index, first, second) => {
-        const stack = this.api.stackSave()
+        const stack = this.api.emscripten_stack_get_current()
         try {
           this.api.__indirect_function_table.get(index)(first, second)
         } catch (error) {
           if (error !== longJump) throw error
-          this.api.stackRestore(stack)
+          this.api._emscripten_stack_restore(stack)
           this.api.setThrew(1, 0)
         }
       },
@@ -144,10 +143,10 @@ export class LuaMachine {
     let end = memory.length
     while (memory.subarray(end - pageBytes, end).equals(emptyPage)) end -= pageBytes
     const bytes = Buffer.from(memory.subarray(0, end))
-    const stack = this.api.stackSave()
+    const stack = this.api.emscripten_stack_get_current()
     return () => {
       memory.set(bytes)
-      this.api.stackRestore(stack)
+      this.api._emscripten_stack_restore(stack)
     }
   }
 

@@ -16,8 +16,30 @@ type Task = (...args: unknown[]) => unknown
 
 const custom = Symbol.for('nodejs.util.promisify.custom')
 const missingMembers =
-  'aborted debuglog deprecate formatWithOptions getSystemErrorName MIMEType parseArgs parseEnv ' +
-  'stripVTControlCharacters styleText types'
+  'aborted debuglog formatWithOptions getSystemErrorName MIMEType parseArgs parseEnv ' +
+  'stripVTControlCharacters styleText'
+const missingTypeTests =
+  'isArgumentsObject isArrayBuffer isArrayBufferView isAsyncFunction isBigInt64Array ' +
+  'isBigIntObject isBigUint64Array isBooleanObject isBoxedPrimitive isCryptoKey isEventTarget ' +
+  'isExternal isFloat16Array isFloat32Array isFloat64Array isGeneratorFunction ' +
+  'isGeneratorObject isInt8Array isInt16Array isInt32Array isKeyObject isMapIterator ' +
+  'isModuleNamespaceObject isNativeError isNumberObject isPromise isProxy isSetIterator ' +
+  'isSharedArrayBuffer isStringObject isSymbolObject isTypedArray isUint8ClampedArray ' +
+  'isUint16Array isUint32Array isWeakMap isWeakSet'
+
+/** Has the tests that amqplib needs to encode a header. The realm has no shared buffers. */
+function createTypeTests(): object {
+  const tests = {
+    isAnyArrayBuffer: (value: unknown): boolean => value instanceof ArrayBuffer,
+    isDataView: (value: unknown): boolean => value instanceof DataView,
+    isDate: (value: unknown): boolean => value instanceof Date,
+    isMap: (value: unknown): boolean => value instanceof Map,
+    isRegExp: (value: unknown): boolean => value instanceof RegExp,
+    isSet: (value: unknown): boolean => value instanceof Set,
+    isUint8Array: (value: unknown): boolean => value instanceof Uint8Array,
+  }
+  return refuseMissingMembers(tests, 'util.types', missingTypeTests, 'Use instanceof.')
+}
 
 /** Also accepts the older signature, in which `showHidden` and `depth` are separate arguments. */
 function inspect(value: unknown, given?: unknown, depth?: number | null): string {
@@ -44,7 +66,21 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
       })
     }
   }
+  /** As in Node.js, each code is reported once, and so is each function without a code. */
+  const reported = new Set<unknown>()
+  function deprecate(task: Task, message: string, code?: string): Task {
+    return function deprecated(this: unknown, ...args: unknown[]): unknown {
+      if (!reported.has(code ?? deprecated)) {
+        reported.add(code ?? deprecated)
+        const emitWarning = loadModule('process').emitWarning as Task
+        emitWarning(message, 'DeprecationWarning', code)
+      }
+      return new.target ? Reflect.construct(task, args) : task.apply(this, args)
+    }
+  }
   const exports = {
+    deprecate,
+    types: createTypeTests(),
     format: (...parts: unknown[]): string => formatMessage(parts),
     inspect: Object.assign(inspect.bind(null), { custom: customInspectSymbol }),
     isDeepStrictEqual: (a: unknown, b: unknown): boolean => isDeepEqual(a, b, true),
@@ -67,6 +103,6 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
     exports,
     "'node:util'",
     missingMembers,
-    'It has promisify, callbackify, format, inspect, isDeepStrictEqual, and inherits.',
+    'It has promisify, callbackify, deprecate, format, inspect, isDeepStrictEqual, and inherits.',
   )
 }
