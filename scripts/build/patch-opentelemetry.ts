@@ -2,10 +2,10 @@
 import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
 
 const edits: readonly PackageEdit[] = [
-  ['core/build/esm/utils/lodash.merge.js', 'Function.prototype', 'Object.getPrototypeOf(Object)'],
+  ['core/dist/utils/lodash.merge.mjs', 'Function.prototype', 'Object.getPrototypeOf(Object)'],
   [
-    'otlp-exporter-base/build/esm/configuration/otlp-node-http-env-configuration.js',
-    "import * as fs from 'fs';",
+    'otlp-exporter-base/dist/platform/node/configuration/otlp-node-http-env-configuration.mjs',
+    'import * as fs from "fs";',
     `import { refuse } from 'orrery:warnings';
     const fs = { readFileSync: () => refuse('A certificate file', 'A service has no files') };`,
   ],
@@ -13,8 +13,8 @@ const edits: readonly PackageEdit[] = [
 
 /** The host detector reports no `host.id`, as on a platform that it does not know. */
 export const replacedOpenTelemetrySources: Readonly<Record<string, string>> = {
-  '@opentelemetry/resources/build/esm/detectors/platform/node/machine-id/getMachineId.js':
-    "export { getMachineId } from './getMachineId-unsupported.js'",
+  '@opentelemetry/resources/dist/detectors/platform/node/machine-id/getMachineId.mjs':
+    "export { getMachineId } from './getMachineId-unsupported.mjs'",
 }
 
 /** Returns null for a file of another package. */

@@ -1,4 +1,7 @@
-/** Adapts pino to the run's log, dotenv to the `env` of its service, and `stream` to Node.js. */
+/**
+ * Adapts pino to the run's log, dotenv to the `env` of its service, `stream` to Node.js, and other
+ * packages to the modules of the realm.
+ */
 import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
 
 /** Replaces pino's writer for file descriptors. */
@@ -73,9 +76,15 @@ const streamEdits: readonly PackageEdit[] = [
 /** The pool ends a client that is still connecting, which the simulated client records. */
 const poolEdits: readonly PackageEdit[] = [['index.js', 'if (client.connection)', 'if (false)']]
 
+/** The linker must know a library's modules in advance, so `process.getBuiltinModule` is absent. */
+const queueEdits: readonly PackageEdit[] = [
+  ['dist/index.js', 'globalThis.process?.getBuiltinModule?.(', 'require('],
+]
+
 /** Returns null for a file of another package. */
 export const patchServiceLibraries = (source: string, id: string): string | null =>
   applyPackageEdits('pino', pinoEdits, source, id) ??
   applyPackageEdits('dotenv', dotenvEdits, source, id) ??
+  applyPackageEdits('p-queue', queueEdits, source, id) ??
   applyPackageEdits('pg-pool', poolEdits, source, id) ??
   applyPackageEdits('readable-stream', streamEdits, source, id)

@@ -246,9 +246,9 @@ export const librarySnippets: Readonly<Record<string, string>> = {
   'p-queue': `
     import PQueue from 'p-queue'
     const queue = new PQueue({ concurrency: 2 })
-    queue.on('idle', () => {})
+    queue.addEventListener('idle', () => {})
     // @ts-expect-error
-    queue.on('unknown', () => {})
+    queue.concurrency = 'two'
     // @ts-expect-error
     ;(await queue.add(async () => 1)) satisfies string`,
   'p-retry': `

@@ -28,7 +28,7 @@ beforeAll(() => {
 const findSections = (name: string) => sections.filter((section) => section.name === name)
 
 test('lists each bundled package once, with its license text', () => {
-  const dependencies = ['eventemitter3', 'ieee754', 'luxon', 'postgres-array', 'yocto-queue']
+  const dependencies = ['ieee754', 'is-network-error', 'luxon', 'postgres-array', 'yocto-queue']
   const names = [...bundledPackages, ...supportPackages].map(getNpmPackageName)
   for (const name of [
     ...names,

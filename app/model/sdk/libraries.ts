@@ -55,7 +55,7 @@ export const bundledPackages: readonly BundledPackage[] = [
   },
   { name: 'jose', subpaths: ['errors'] },
   { name: 'kafkajs' },
-  { name: 'kysely', subpaths: ['helpers/postgres'] },
+  { name: 'kysely', subpaths: ['helpers/postgres', 'migration'] },
   { name: 'lru-cache' },
   { name: 'nanoid' },
   { name: 'opossum' },

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
 import PQueue from 'p-queue'
 import { abortAfter, fail, settle, wait } from './support.ts'
 
@@ -6,7 +7,7 @@ export async function probe() {
   const start = Date.now()
   const events: string[] = []
   const record = (name: string) => events.push(`${name} at ${Date.now() - start} ms`)
-  queue.on('idle', () => record('idle'))
+  queue.addEventListener('idle', () => record('idle'))
   for (const priority of [0, 1, 5, 3, 2]) {
     void queue.add(() => wait(7).then(() => record(`priority ${priority}`)), { priority })
   }
@@ -22,5 +23,14 @@ export async function probe() {
   await wait(5)
   const sizes = [paused.size, paused.pending]
   sizes.push(paused.start().size, paused.pending)
-  return { events, sizes, results: await results }
+
+  // The second task starts when the first one ends, but it keeps the context of its own caller.
+  const storage = new AsyncLocalStorage<string>()
+  const serial = new PQueue({ concurrency: 1 })
+  const callers = await Promise.all(
+    ['first', 'second'].map((name) =>
+      storage.run(name, () => serial.add(() => storage.getStore())),
+    ),
+  )
+  return { events, sizes, results: await results, callers }
 }

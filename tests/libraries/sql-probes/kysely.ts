@@ -1,6 +1,7 @@
 /** Exercises Kysely. This file runs unchanged in the simulation and on Node.js. */
-import { type Generated, Kysely, Migrator, PostgresDialect, sql } from 'kysely'
+import { type Generated, Kysely, PostgresDialect, sql } from 'kysely'
 import { jsonArrayFrom } from 'kysely/helpers/postgres'
+import { Migrator } from 'kysely/migration'
 import pg from 'pg'
 
 interface Schema {

@@ -20,9 +20,9 @@ export class ConnectionPool {
   async run<T>(deadlineMs: number, task: () => Promise<T>): Promise<T> {
     try {
       // An expired request stays in the queue until it reaches the
-      // front. Do not pass an abort signal instead: cockatiel 3.2
-      // rejects an aborted entry without starting the next one,
-      // so requests would wait although a connection is free.
+      // front. An abort signal would not remove it any sooner,
+      // because cockatiel also tests a signal only when its entry
+      // reaches the front.
       const result = this.policy.execute(() => {
         if (performance.now() >= deadlineMs) throw new DeadlineExceededError()
         return task()
