@@ -1,10 +1,12 @@
 /** Executes the sweep of an outside program: a first run, the runs it leads to, and repetitions. */
 import type { ProgramTrial } from '../../../app/model/protocol/program-types.ts'
+import { raceTrialName } from '../../../app/simulation/judging/exercise/plan-grading-runs.ts'
 import { planProgramSweep } from '../../../app/simulation/judging/sweep/plan-program-sweep.ts'
 import type { SweepArgs } from '../args/sweep.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
 import {
+  isFinal,
   runProgramTrials,
   type TrialOptions,
   type TrialResults,
@@ -27,6 +29,18 @@ export interface SweepListeners {
 /** A pause must outlast the timeouts and the leases after which another instance takes over. */
 const defaultPauseMs = 3_000
 const repetitionCount = 3
+
+/** A race test proves nothing if it lags, so the other runs must not compete with it. */
+function divideIntoStages(trials: readonly ProgramTrial[]): ProgramTrial[][] {
+  const stages: ProgramTrial[][] = []
+  for (const [index, trial] of trials.entries()) {
+    const isRace = trial.name === raceTrialName
+    if (index > 0 && isRace === (trials[index - 1]!.name === raceTrialName))
+      stages.at(-1)!.push(trial)
+    else stages.push([trial])
+  }
+  return stages
+}
 
 async function runStage(
   context: CliCommandContext,
@@ -64,12 +78,16 @@ export async function runProgramSweep(
     const settings = { service, instances, database, crashPointCounts, seeds, hasCrashes }
     trials.push(...planProgramSweep({ ...settings, first, pauseMs: delayMs }))
     onPlan(trials.slice(0, max))
-    const { results, isStopped } = await runStage(context, judge, {
-      trials: trials.slice(1, max),
-      retriedCauses,
-      onResult: (result, index) => onResult(result, index + 1),
-    })
-    outcome = { results: [baseline, ...results], isStopped }
+    for (const stage of divideIntoStages(trials.slice(1, max))) {
+      if (outcome.isStopped || outcome.results.some((it) => it && isFinal(it))) break
+      const earlier = outcome.results
+      const { results, isStopped } = await runStage(context, judge, {
+        trials: stage,
+        retriedCauses,
+        onResult: (result, index) => onResult(result, earlier.length + index),
+      })
+      outcome = { results: [...earlier, ...results], isStopped }
+    }
   }
   const failure = outcome.results.find((result) => result?.verdict.result === 'failed')
   if (failure === undefined || outcome.isStopped) return { ...outcome, trials, repetitions: [] }

@@ -17,12 +17,14 @@ export interface TrialResults {
 /** A trial needs a lab process and the program. */
 const bytesPerTrial = 800 << 20
 const trialsPerCore = 3
+/** Another program can take the processors for a moment. */
+const maxOverloadedAttempts = 4
 /** These can be the effect of the other trials. */
 export const timingCauses: readonly WithheldVerdict['cause'][] = ['overload', 'latency']
 
 export interface TrialOptions {
   readonly trials: readonly ProgramTrial[]
-  /** A trial without a verdict for one of these causes gets a second attempt. */
+  /** A trial without a verdict for one of these causes is repeated alone. */
   readonly retriedCauses: readonly WithheldVerdict['cause'][]
   /** By default, the trials after a failure are not run. */
   readonly continuesAfterFailure?: boolean
@@ -53,7 +55,7 @@ function aimAgain({ trial, ended }: JudgedTrial): ProgramTrial {
 }
 
 /** No later trial can change the verdict after a failure, or if the program does not start. */
-const isFinal = ({ verdict }: JudgedTrial): boolean =>
+export const isFinal = ({ verdict }: JudgedTrial): boolean =>
   verdict.result === 'failed' || (verdict.result === 'withheld' && verdict.cause === 'start')
 
 export function runProgramTrials(
@@ -88,6 +90,11 @@ export function runProgramTrials(
     return { ready: Promise.race([ready, finished]), finished }
   }
 
+  function isOverloaded(index: number): boolean {
+    const verdict = results[index]?.verdict
+    return !isStopped && verdict?.result === 'withheld' && verdict.cause === 'overload'
+  }
+
   const listRunning = (): Promise<void>[] => [...running.values()].map(({ finished }) => finished)
 
   async function runAll(): Promise<TrialResults> {
@@ -97,12 +104,14 @@ export function runProgramTrials(
       if (running.size >= limit) await Promise.race(listRunning())
     }
     await Promise.all(listRunning())
-    // A doubtful trial gets a second attempt, with the computer to itself.
+    // A doubtful trial gets further attempts, with the computer to itself.
     for (const [index, first] of results.entries()) {
       if (isStopped || results.some((result) => result !== undefined && isFinal(result))) break
       if (first?.verdict.result !== 'withheld' || !retriedCauses.includes(first.verdict.cause))
         continue
       await start(index, aimAgain(first)).finished
+      for (let attempt = 2; attempt < maxOverloadedAttempts && isOverloaded(index); attempt++)
+        await start(index, aimAgain(first)).finished
       if (results[index]?.verdict.result === 'withheld') break
     }
     return { results, isStopped }

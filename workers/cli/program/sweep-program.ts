@@ -21,7 +21,7 @@ import { countConcurrentTrials, timingCauses } from './run-program-trials.ts'
 import { toProgramTrial } from './run-with-program.ts'
 
 /** A run with a fault also waits for a restart or a pause, and it shares the processors. */
-const faultSlowdown = 1.5
+const faultSlowdown = 1.3
 
 const formatEstimate = (ms: number): string =>
   ms < 90_000 ? `${Math.ceil(ms / 5_000) * 5} s` : `${Math.round(ms / 60_000)} minutes`
@@ -31,12 +31,12 @@ function printProgress(terminal: Terminal): SweepListeners {
   const startedMs = performance.now()
   let total = ''
   let attempts = 0
-  const postponed = new Set<number>()
   return {
     onPlan({ length }) {
       total = ` of ${length}`
       if (length === 1) return
-      const rounds = Math.ceil((length - 1) / countConcurrentTrials())
+      // The race tests take one round of their own.
+      const rounds = Math.ceil((length - 1) / countConcurrentTrials()) + 1
       const runMs = (performance.now() - startedMs) / attempts
       const estimate = formatEstimate(rounds * runMs * faultSlowdown)
       terminal.printError(`${pluralize(length - 1, 'more run')} will take about ${estimate}.`)
@@ -48,10 +48,8 @@ function printProgress(terminal: Terminal): SweepListeners {
       if (isMissed(result)) return terminal.printError(`- not reached  ${run}`)
       const label = formatResultLabel(terminal, verdict.result)
       if (verdict.result !== 'withheld') return terminal.printError(`${label}  ${run}`)
-      if (postponed.has(index) || !timingCauses.includes(verdict.cause))
-        return terminal.printError(`${label}  ${run}. ${verdict.reason}`)
-      postponed.add(index)
-      terminal.printError(`- postponed  ${run}. It was too slow to be judged.`)
+      if (timingCauses.includes(verdict.cause)) return terminal.printError(`- too slow  ${run}`)
+      terminal.printError(`${label}  ${run}. ${verdict.reason}`)
     },
     onRepeat: (count) => terminal.printError(`Repeating the failed run ${count} times …`),
   }

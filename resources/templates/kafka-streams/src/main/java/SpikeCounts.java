@@ -100,7 +100,7 @@ public class SpikeCounts {
     settings.put("default.key.serde", Serdes.StringSerde.class);
     settings.put("default.value.serde", Serdes.StringSerde.class);
     settings.put("state.dir", "target/state");
-    // Without the cache, each new count is published immediately, not of at the next commit.
+    // Without the cache, each new count is published immediately, not at the next commit.
     settings.put("statestore.cache.max.bytes", 0);
     // A restarted program waits until the session of the old one expires, by default for 45 s.
     settings.put("session.timeout.ms", 10_000);
