@@ -54,7 +54,7 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     [{ effectsQuery: 'delete from credits returning *' }, 'withheld', /read-only/],
     [{ effectsQuery: 'select id from accounts' }, 'failed', /such as acct_.* may be wrong/],
     [{ effectsQuery: 'select * from credits where false' }, 'failed', /no rows.* may be wrong/],
-    [{ route: 'POST /hook' }, 'failed', /POST \/hook got the status 404/],
+    [{ route: 'POST /hook' }, 'failed', /POST \/hook got the status 404.* may be wrong/],
     // The trace also has a table with this name.
     [{ effectsQuery: 'select id from public.events;', versionsQuery: null }, 'passed', /./],
     [{ id: '{number}' }, 'passed', /./],
@@ -75,6 +75,13 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
     expect(report.verdict).toMatchObject({ result: 'withheld', reason: /did not connect/ })
     expect(report.runs).toHaveLength(1)
     expect(report.output.filter(({ text }) => text.startsWith('received'))).toHaveLength(1)
+  })
+
+  test('names a broken query even if another requirement fails', slow, async (context) => {
+    const lab = await createLab('webhook', { effectsQuery: 'select event_id from credit' })
+    const report = await sweep(context, receiver('last-arrival-wins'), 'sweep', lab)
+    expect(report.verdict).toMatchObject({ failure: { checkId: 'latest-version' } })
+    expect(report.notTried[0]).toMatch(/takes effect twice.*"credit" does not exist/)
   })
 
   test('accepts a program that connects after its first response', slow, async (context) => {

@@ -7,6 +7,7 @@ import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import { formatList } from '../../app/model/lab/name-suggestions.ts'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
+import { pluralize } from '../../app/model/trace/text/format-value.ts'
 import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { hashCodeForConsent, readConsentRecords } from '../consent-records.ts'
 import { defaultDataFolder } from '../data-folder.ts'
@@ -73,8 +74,14 @@ const maxNamedFiles = 5
 
 /** Asks in the terminal. Throws a {@link UsageError} if there is none, or if the user declines. */
 export async function requestApproval(file: string, names: readonly string[]): Promise<void> {
-  const others = names.length - maxNamedFiles
-  const listed = others > 0 ? [...names.slice(0, maxNamedFiles), `${others} more`] : names
+  const files = names.filter((name) => !/^input-\d+\.(sql|redis)$/.test(name))
+  const inputCount = names.length - files.length
+  const others = files.length - maxNamedFiles
+  const listed = [
+    ...files.slice(0, maxNamedFiles),
+    ...(others > 0 ? [pluralize(others, 'other file')] : []),
+    ...(inputCount > 0 ? [`the SQL or the scripts of ${pluralize(inputCount, 'input')}`] : []),
+  ]
   const warning = escapeControlCharacters(
     `${file} contains code that you have not approved: ${formatList(listed)}. ` +
       'The code can do anything that your own programs can do.',

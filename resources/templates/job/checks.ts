@@ -30,8 +30,12 @@ function findRepeatedEffects(run: Run): Witness[] {
     const texts = effects.filter(({ length }) => length > 1).map((row) => row.join(', '))
     const repeated = texts.find((text, index) => texts.indexOf(text) < index)
     if (repeated === undefined && effects.length <= expected) return []
-    const example = repeated === undefined ? '' : `, and (${repeated}) occurs more than once`
-    const because = `the run ${id} has ${effects.length} effects instead of ${expected}${example}`
+    const advice = texts.length > 0 ? ', which all differ. ' : '. '
+    const detail =
+      repeated === undefined
+        ? `${advice}If that is correct, change effectsPerRun in settings.json`
+        : `, and (${repeated}) occurs more than once`
+    const because = `the run ${id} has ${effects.length} effects instead of ${expected}${detail}`
     return { subject: id, because, related: findRepeatedWrite(run, id) }
   })
 }
@@ -40,7 +44,9 @@ function findFailedRuns(run: Run): Witness[] {
   const abandoned = run.requests().filter(({ outcome }) => outcome === 'failed')
   if (abandoned.length === 0 && run.requests().some(({ outcome }) => outcome === 'pending'))
     throw new Error('The scheduler had not finished. Give the job less work')
-  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error! }))
+  const isTotal = run.requests().every(({ failed }) => failed)
+  const advice = isTotal ? '. No run succeeded, so the request in settings.json may be wrong' : ''
+  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error + advice }))
 }
 
 function findUnfinishedRuns(run: Run): Witness[] {

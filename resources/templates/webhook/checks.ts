@@ -33,7 +33,11 @@ function findUnacknowledged(run: Run): Witness[] {
   const abandoned = run.requests().filter(({ outcome }) => outcome === 'failed')
   if (abandoned.length === 0 && run.requests().some(({ outcome }) => outcome === 'pending'))
     throw new Error('The provider had not finished. Make the receiver respond sooner')
-  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error! }))
+  const advice =
+    listAcknowledged(run).length === 0
+      ? '. No delivery succeeded, so the route, the payload, or the signature in settings.json may be wrong'
+      : ''
+  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error + advice }))
 }
 
 function findLostEvents(run: Run): Witness[] {

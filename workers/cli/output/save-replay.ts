@@ -10,7 +10,9 @@ import { parseNote } from '../../../app/model/lab/parse-note.ts'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { version as appVersion } from '../../../package.json' with { type: 'json' }
+import { cliCommandPrefix } from '../program-name.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
+import { quoteShellArg } from '../shell-quoting.ts'
 import { formatReplayCommand } from './run-report.ts'
 import { privateFileMode, writeFileFromChunks } from './write-file.ts'
 
@@ -44,7 +46,7 @@ export async function writeRunAsReplay(
 
 export function formatSavedReplay(
   file: string,
-  { lab }: RunSpec,
+  { lab, liveRecording }: RunSpec,
   { replay, hasReplaced }: { readonly replay: Replay; readonly hasReplaced: boolean },
 ): string {
   const notes = [
@@ -53,6 +55,9 @@ export function formatSavedReplay(
     ...(hasReplaced ? ['replaced the existing file'] : []),
   ]
   const saved = `saved        ${file} (${notes.join('; ')})`
+  // The statements of a program count as code, and the user has just run them.
+  if (liveRecording?.program !== undefined)
+    return `${saved}\nreplay       ${cliCommandPrefix} replay ${quoteShellArg(file)} --approve-code`
   if (lab.folder === undefined) return saved
   return `${saved}\nreplay       ${formatReplayCommand(file, lab)}`
 }

@@ -74,8 +74,15 @@ function listNotTried(
   { mode }: SweepArgs,
   verdict: ProgramVerdict,
 ): string[] {
-  if (results[0]?.verdict.result !== 'passed')
-    return ['The other seeds, the race tests, and the crashes, which need a first run that passes.']
+  if (results[0]?.verdict.result !== 'passed') {
+    const { checks = [] } = results[0]?.ended?.done.result ?? {}
+    // A withheld verdict already names its requirement.
+    const unevaluated = verdict.result === 'failed' ? checks.filter(({ judged }) => !judged) : []
+    return [
+      ...unevaluated.map(({ name, witness }) => `The requirement "${name}": ${witness?.because}.`),
+      'The other seeds, the race tests, and the crashes, which need a first run that passes.',
+    ]
+  }
   const skipped = trials.filter((_, index) => results[index] === undefined).length
   const ending = isStopped ? 'the sweep was stopped' : 'the sweep ends at its first failure'
   const cause = isStopped || verdict.result !== 'passed' ? ending : 'of --max'

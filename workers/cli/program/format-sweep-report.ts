@@ -48,6 +48,8 @@ export function formatSweepReport(terminal: Terminal, report: ProgramSweepReport
   const run = runs[decisiveRun]!
   const isDecisive = run.result === verdict.result
   const findings = [explainVerdict(verdict), ...describeRepetitions(report)]
+  if (verdict.result === 'withheld' && passed > 0)
+    findings.unshift(`${passed} of ${pluralize(runs.length, 'run')} passed, and none failed.`)
   // The verdict comes last, because the history can be longer than the terminal.
   return [
     ...(story === null ? [] : formatStorySection(terminal, story)),
