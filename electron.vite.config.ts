@@ -42,7 +42,7 @@ export default defineConfig({
       outDir: fromRoot('out/main'),
       // The folder also contains the lab descriptions, which take longer to build.
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node24',
       // Zod has about 100 modules, which would delay the window if they were loaded separately.
       externalizeDeps: { exclude: ['zod'] },
       rolldownOptions: {

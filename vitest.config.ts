@@ -25,8 +25,8 @@ export default defineConfig({
     {
       // Vitest's cache overlooks a glob with a type argument, and would keep its old list of files.
       name: 'orrery-uncached-globs',
-      configureVitest({ experimental_defineCacheKeyGenerator }) {
-        experimental_defineCacheKeyGenerator(({ sourceCode }) =>
+      configureVitest({ defineCacheKeyGenerator }) {
+        defineCacheKeyGenerator(({ sourceCode }) =>
           sourceCode.includes('import.meta.glob<') ? false : undefined,
         )
       },
@@ -60,7 +60,7 @@ export default defineConfig({
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
     // Each unit of `test:full` starts Vitest, which would transform the same modules every time.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     // Runs use separate processes, so more test workers than cores would only slow each other down.
     pool: 'forks',
     maxWorkers: 2,

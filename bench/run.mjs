@@ -1,9 +1,5 @@
-/** Starts `npm run bench`. Vite loads the command, because Node.js 20 cannot run TypeScript. */
+/** Starts `npm run bench`. */
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { runnerImport } from 'vite'
+import { runBenchmarks } from './command.ts'
 
-const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
-/** @type {{ module: typeof import('./command.ts') }} */
-const { module } = await runnerImport(path.join(root, 'bench', 'command.ts'), { root })
-process.exitCode = await module.runBenchmarks(root, process.argv.slice(2))
+process.exitCode = await runBenchmarks(path.dirname(import.meta.dirname), process.argv.slice(2))

@@ -200,7 +200,7 @@ async function buildWorkers() {
         build: {
           ...common,
           ssr: true,
-          target: 'node20',
+          target: 'node24',
           rolldownOptions: { input: path.join(root, file), output },
         },
       })
@@ -246,13 +246,11 @@ function moveInto(from, to) {
 }
 
 async function buildLibraries() {
-  const { runnerImport } = await import('vite')
-  /** @type {{ module: typeof import('./build/bundle-libraries.ts') }} */
-  const { module } = await runnerImport(path.join(root, libraryBundler), { root })
+  const { bundleLibraries } = await import('./build/bundle-libraries.ts')
   const temporary = path.join(out, `.libraries-${process.pid}`)
   mkdirSync(temporary, { recursive: true })
   try {
-    await module.bundleLibraries(root, temporary)
+    await bundleLibraries(root, temporary)
     moveInto(temporary, path.join(out, 'libraries'))
   } finally {
     rmSync(temporary, { recursive: true, force: true })

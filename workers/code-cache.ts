@@ -73,7 +73,7 @@ function writeCache(file: string, source: string, script: vm.Script): void {
 }
 
 /**
- * Evaluates a built `.bundle.ts` file. It is CommonJS, because Node.js 20 caches no ES module.
+ * Evaluates a built `.bundle.ts` file. It is CommonJS, because `vm.Script` cannot cache a module.
  * A cached script cannot use `import()`, so the build replaces that with `importModule()`.
  */
 export function loadBundle<Exports>(url: URL): Exports & Pick<CachedScript, 'saveCodeCache'> {

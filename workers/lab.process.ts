@@ -81,7 +81,7 @@ worker.on('message', (message: SimulationThreadMessage) => {
     sharedForwarder = null
   }
 })
-worker.on('error', (error) => {
+worker.on('error', (error: Error) => {
   process.stderr.write(`${error.stack ?? error.message}\n`)
   process.exit(70)
 })

@@ -17,9 +17,8 @@ export function listProgramPaths(): string[] {
 
 /** With these flags, a process reads only `readable`, writes no file, and starts no program. */
 export function listPermissionFlags(readable: readonly string[]): string[] {
-  const isStable = process.allowedNodeEnvironmentFlags.has('--permission')
   return [
-    isStable ? '--permission' : '--experimental-permission',
+    '--permission',
     '--allow-worker',
     // The warnings about these flags would appear in the explanation of a crash.
     '--no-warnings',

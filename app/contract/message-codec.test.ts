@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeMessageFrame, encodeMessageFrame } from './message-codec.ts'
 
@@ -24,8 +24,8 @@ const plainData = fc.letrec((tie) => ({
   ),
 })).value
 
-test('round-trips 1,000 random values', () => {
-  fc.assert(
+test('round-trips 1,000 random values', async () => {
+  await fc.assert(
     fc.property(plainData, (value) => {
       // `toStrictEqual` would treat a key named `__proto__` as the prototype.
       expect(isDeepStrictEqual(decodeMessageFrame(encodeMessageFrame(value)), value)).toBe(true)

@@ -58,7 +58,11 @@ function summarizeGuide(guide: LoadedGuide, all: readonly GuideRecord[]): GuideS
     answered: answered.length,
     isDone: answered.length === questions.length,
     missed: answered.filter(({ isMissed }) => isMissed).map(({ id, text }) => ({ id, text })),
-    lastActiveAt: records.reduce((last, { at }) => (at > last ? at : last), '') || null,
+    lastActiveAt:
+      records
+        .map(({ at }) => at)
+        .sort()
+        .at(-1) ?? null,
   }
 }
 

@@ -24,7 +24,7 @@ function drawOutages(downShare: number, repairMs: number, chance: Chance): Inter
   const upMs = (repairMs * (1 - downShare)) / downShare
   const draw = (meanMs: number) => Math.max(1, Math.round(chance.exponential(meanMs)))
   const outages: Interval[] = []
-  for (let fromMs = draw(upMs); fromMs < monthMs; ) {
+  for (let fromMs = draw(upMs); fromMs < monthMs;) {
     const untilMs = fromMs + draw(repairMs)
     outages.push([fromMs, untilMs])
     fromMs = untilMs + draw(upMs)

@@ -19,7 +19,7 @@ const platforms = [
   ['-arm64.dmg', 'macOS on Apple silicon (untested)'],
   ['.dmg', 'macOS on Intel (untested)'],
   ['.exe', 'Windows (untested)'],
-  ['.tgz', 'Any system with Node.js 20.19 or later: run `npm install FILE`, then `npx orrery`'],
+  ['.tgz', 'Any system with Node.js 26 or later: run `npm install FILE`, then `npx orrery`'],
 ]
 
 /**

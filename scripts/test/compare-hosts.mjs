@@ -5,10 +5,9 @@
  * outcome.
  */
 import { execFileSync } from 'node:child_process'
-import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { runnerImport } from 'vite'
+import { compareHosts } from './host-comparison.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { values, positionals: labs } = parseArgs({
@@ -31,7 +30,5 @@ execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], {
   cwd: root,
   stdio: 'inherit',
 })
-/** @type {{ module: typeof import('./host-comparison.ts') }} */
-const { module } = await runnerImport(path.join(root, 'scripts/test/host-comparison.ts'), { root })
 const options = { root, labs, allScenarios: values['all-scenarios'], jobs, attempts, timeScale }
-process.exitCode = (await module.compareHosts(options)) ? 0 : 1
+process.exitCode = (await compareHosts(options)) ? 0 : 1

@@ -14,18 +14,12 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { runnerImport } from 'vite'
+import { addGeneratedModules } from '../../app/model/protobuf/generated-modules.ts'
 import { copyOptions } from '../copy-options.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const baseProject = path.join(root, 'patterns', 'tsconfig.json')
 const globals = path.join(root, 'app', 'model', 'sdk', 'globals.d.ts')
-
-const { addGeneratedModules } =
-  /** @type {typeof import('../../app/model/protobuf/generated-modules.ts')} */ (
-    (await runnerImport(path.join(root, 'app/model/protobuf/generated-modules.ts'), { root }))
-      .module
-  )
 
 /** @param {string} folder */
 const listSubfolders = (folder) =>

@@ -1,8 +1,8 @@
 /**
  * This script takes optional lab IDs. It verifies that services see the same globals, that a design
- * stays within the memory limit, and that the golden runs have the same fingerprints on Node.js 20,
- * 22, 24, and 26. It downloads each version as the npm package `node`, so it needs a network
- * connection and is not part of `npm test`.
+ * stays within the memory limit, and that the golden runs have the same fingerprints on Node.js 26
+ * and on 24, whose engine some builds of Electron have. It downloads each version as the npm
+ * package `node`, so it needs a network connection and is not part of `npm test`.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -17,7 +17,7 @@ import { readLabRecords } from '../../tests/labs/verification/lab-records.mjs'
 
 const execute = promisify(execFile)
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const majors = [20, 22, 24, 26]
+const majors = [24, 26]
 /** An empty list selects all labs. */
 const labIds = process.argv.slice(2)
 const golden = readLabRecords()

@@ -19,7 +19,7 @@ import { spawnWithTimeLimit } from './test-time-limit.mjs'
  * @typedef {(log?: number) => Promise<StepResult>} Step `log` is a file that receives the output.
  * @typedef {(args: readonly string[], environment?: Environment) => Promise<boolean>} NodeRunner
  * @typedef {Readonly<Record<string, string>>} Environment
- * @typedef {import('vitest/reporters').JsonTestResults} VitestReport
+ * @typedef {import('vitest/node').JsonTestResults} VitestReport
  * @typedef {import('@playwright/test/reporter').JSONReport} PlaywrightReport
  */
 

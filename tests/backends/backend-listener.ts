@@ -80,7 +80,7 @@ export function listenForBackends(port: PgliteTransport, socketPath: string): Se
       port.signal(id, 'terminate')
       proceed()
     })
-    socket.on('data', (data) => {
+    socket.on('data', (data: Buffer) => {
       unread = Buffer.concat([unread, data])
       if (id === null) {
         id = start(socket, unread)

@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Random interleavings of transactions have the same results here and on a PostgreSQL server. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
@@ -132,7 +132,7 @@ describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL
 
   test('agrees on random interleavings', { timeout: 3_600_000 }, async () => {
     const outcomes = new Set<string>()
-    const property = fc.asyncProperty(schedule, async (input) => {
+    const property = fc.property(schedule, async (input) => {
       database.restore()
       const log = await run(input, createEmbeddedSessions(database.port))
       expect(log).toEqual(await run(input, createServerSessions(server.config, monitor)))

@@ -1,5 +1,5 @@
 /** Draws on an empty board with the functions that the editor's controls call. */
-import fc from 'fast-check'
+
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import type { SystemPart } from '../../app/design/challenge/edit-system.ts'
 import { findStore, getOwn, listShardKeys } from '../../app/design/whiteboard/board-lookup.ts'
@@ -15,6 +15,7 @@ import { createEmptyBoard } from '../../app/design/whiteboard/empty-board.ts'
 import { getKit, getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
 import type { Kit, KitItem } from '../../app/design/whiteboard/kit-types.ts'
 import { listDecisions, partKinds } from '../../app/design/whiteboard/part-catalog.ts'
+import { SeededRandom } from '../../app/simulation/engine/random.ts'
 import {
   listIndexes,
   removeTarget,
@@ -222,20 +223,20 @@ const gestures = [
 
 /** Returns every board that some random sessions pass through, starting with the empty one. */
 export function sampleSketches(challenge: Challenge, stage: number, sessions: number): Board[] {
-  const numbers = fc.array(fc.nat(), { minLength: 600, maxLength: 600 })
-  const streams = fc.sample(numbers, { numRuns: sessions, seed: stage, unbiased: true })
-  return streams.flatMap((stream) => {
-    const choose: Choose = (values) => values[stream.pop()! % values.length]!
-    const sketch = new Sketch(challenge, stage)
-    const boards = new Set([sketch.board])
-    for (let step = 0; step < 40; step++) {
-      const result = choose(gestures)(sketch.design, choose)
-      if (result === null || 'refusal' in result) continue
-      sketch.board = 'board' in result ? result.board : result
-      boards.add(sketch.board)
-    }
-    return [...boards]
-  })
+  return Array.from({ length: sessions }, (_, index) => new SeededRandom(stage, index)).flatMap(
+    (random) => {
+      const choose: Choose = (values) => values[random.below(values.length)]!
+      const sketch = new Sketch(challenge, stage)
+      const boards = new Set([sketch.board])
+      for (let step = 0; step < 40; step++) {
+        const result = choose(gestures)(sketch.design, choose)
+        if (result === null || 'refusal' in result) continue
+        sketch.board = 'board' in result ? result.board : result
+        boards.add(sketch.board)
+      }
+      return [...boards]
+    },
+  )
 }
 
 /** Returns whether an operation or a table of a stage has no place, without asking the resolver. */

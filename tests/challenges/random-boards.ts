@@ -1,5 +1,5 @@
 /** Builds boards by applying random edits, as a learner could, to the reference boards. */
-import fc from 'fast-check'
+
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { listShardKeys } from '../../app/design/whiteboard/board-lookup.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
@@ -15,6 +15,7 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
 import { listDecisions, partCatalog, partKinds } from '../../app/design/whiteboard/part-catalog.ts'
 import { resolveBoard } from '../../app/design/whiteboard/resolve-board.ts'
+import { SeededRandom } from '../../app/simulation/engine/random.ts'
 
 type Choose = <Item>(items: readonly Item[]) => Item
 type Edit = (kit: Kit, board: Board, choose: Choose) => Board
@@ -75,9 +76,9 @@ export function sampleBoards(
   start?: Board,
 ): Board[] {
   const kit = getKit(challenge)
-  const numbers = fc.array(fc.nat(), { minLength: 300, maxLength: 300 })
-  return fc.sample(numbers, { numRuns: count, seed, unbiased: true }).map((stream, index) => {
-    const choose: Choose = (items) => items[stream.pop()! % items.length]!
+  return Array.from({ length: count }, (_, index) => {
+    const random = new SeededRandom(seed, index)
+    const choose: Choose = (items) => items[random.below(items.length)]!
     const edit = (board: Board) =>
       choose([dropPart, dropPart, choose(otherEdits)])(kit, board, choose)
     let board = start ?? getReferenceBoard(challenge, choose([1, 2, 3, 4]))

@@ -32,12 +32,6 @@ function evaluateInNode(program: string): typeof expected {
   return JSON.parse(vm.runInContext(program, context))
 }
 
-const isReferenceEngine = process.versions.node.startsWith('20.') && process.arch === 'x64'
-
-test.runIf(isReferenceEngine)('expects the results of the native Math of Node.js 20', () => {
-  expect(evaluateInNode(createProgram(false)).math).toEqual(expected.math)
-})
-
 test(`gives the expected results in Node.js ${process.versions.node}`, () => {
   expect(evaluateInNode(createProgram(true))).toEqual(expected)
 })

@@ -33,7 +33,7 @@ export async function buildProgram() {
     publicDir: false,
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node24',
       outDir: temporary,
       minify: false,
       rolldownOptions: {

@@ -1,5 +1,5 @@
 /** Validates the exported files with parsers that are stricter than any viewer. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { writeChromeTrace } from '../../app/analysis/formats/chrome-trace.ts'
 import { type CsvCell, writeCsvChunks } from '../../app/analysis/formats/csv.ts'
@@ -37,12 +37,12 @@ function sample(orders = 30): ExportableRun {
 }
 const { result, series } = sample()
 
-test('exports valid OTLP for a synthetic run and for arbitrary traces', () => {
+test('exports valid OTLP for a synthetic run and for arbitrary traces', async () => {
   const run = sample()
   expect(validateOtlpJson('traces', joinChunks(writeTraceExport('otlp', run)))).toEqual([])
   expect(validateOtlpJson('logs', joinChunks(writeTraceExport('otlp-logs', run)))).toEqual([])
   expect(validateOtlpJson('metrics', joinChunks(writeTraceExport('otlp-metrics', run)))).toEqual([])
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryTraceRows, (rows) => {
       const trace = buildTraceFromRows(rows)
       expect(validateOtlpJson('traces', joinChunks(writeOtlpTrace(trace, result)))).toEqual([])
@@ -52,7 +52,7 @@ test('exports valid OTLP for a synthetic run and for arbitrary traces', () => {
   )
 })
 
-test('exports valid OTLP for every kind of metric, with and without samples', () => {
+test('exports valid OTLP for every kind of metric, with and without samples', async () => {
   const point = fc.record(
     {
       value: fc.double({ noNaN: true, noDefaultInfinity: true }),
@@ -70,7 +70,7 @@ test('exports valid OTLP for every kind of metric, with and without samples', ()
   })
   const total = { count: 2, rate: 1, mean: 0.5, p50: 1, p95: 1, p99: 1, p999: 1, max: 1 }
   const run = { ...result, metrics: { 'order.placeOrder': total, shop: { count: 0, rate: 0 } } }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(metric, { maxLength: 5 }), (sample) => {
       const text = joinChunks(writeOtlpMetrics(sample as ExportableRun['series'], [], run))
       expect(validateOtlpJson('metrics', text)).toEqual([])
@@ -114,9 +114,9 @@ test('detects invalid OTLP', () => {
   )
 })
 
-test('exports valid Chrome slices, flows, and names for arbitrary traces', () => {
+test('exports valid Chrome slices, flows, and names for arbitrary traces', async () => {
   expect(validateChromeTrace(joinChunks(writeTraceExport('chrome', sample())))).toEqual([])
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryTraceRows, (rows) => {
       const trace = buildTraceFromRows(rows)
       expect(validateChromeTrace(joinChunks(writeChromeTrace(trace, result)))).toEqual([])
@@ -145,7 +145,7 @@ test('detects invalid Chrome traces', () => {
   expect(findProblemAfter(/.*"thread_name".*"order".*\n/, '')).toMatch(/has no name/)
 })
 
-test('round-trips CSV and distinguishes null from an empty string', () => {
+test('round-trips CSV and distinguishes null from an empty string', async () => {
   const cell = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.string({ unit: fc.constantFrom('=', '+', '-', '@', "'", '"', ',', '\r', '\n', '\t', '1') }),
@@ -154,7 +154,7 @@ test('round-trips CSV and distinguishes null from an empty string', () => {
   const file = fc
     .integer({ min: 1, max: 4 })
     .chain((width) => fc.array(fc.array(cell, { minLength: width, maxLength: width })))
-  fc.assert(
+  await fc.assert(
     fc.property(file, (records) => {
       const header = (records[0] ?? ['a']).map((_, i) => `column ${i}`)
       expect(parseStrictCsv(joinChunks(writeCsvChunks(header, records)))).toEqual([

@@ -2,7 +2,7 @@
  * Generates small random traces. Rows are in time order and refer only to earlier rows. Most of
  * these traces cannot occur in a real run, but the exporters must still handle them.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { EventKind, type EventKindName } from '../../app/model/trace/format.ts'
 import { TestTraceWriter } from '../fixtures/trace.ts'
 

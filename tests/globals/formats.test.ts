@@ -1,14 +1,13 @@
 /** Compares the text of logged values and localized dates with Node.js on seeded inputs. */
 import { execFileSync } from 'node:child_process'
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   formatDate,
   resolveDateOptions,
 } from '../../app/simulation/platform/globals/intl/date-format.ts'
 import { inspectValue } from '../../app/simulation/platform/sdk/inspect/inspect-value.ts'
-import { currentNode } from '../support/current-node.ts'
 
 class Order {}
 
@@ -41,11 +40,11 @@ const { value: values } = fc.letrec((tie) => {
   }
 })
 
-test('lays out data as util.inspect does', () => {
+test('lays out data as util.inspect does', async () => {
   const property = fc.property(values, fc.constantFrom(0, 2, 4), (value, depth) => {
     expect(inspectValue(value, { depth })).toBe(inspect(value, { depth, breakLength: 80 }))
   })
-  fc.assert(property, { numRuns: 500 })
+  await fc.assert(property, { numRuns: 500 })
 })
 
 const optional = <Value>(...choices: Value[]) => fc.constantFrom(undefined, ...choices)
@@ -79,32 +78,28 @@ const formatInNode = `
     catch (error) { return error.name }
   })))`
 
-test.skipIf(currentNode === null)(
-  'formats dates as Node.js 24 does, or refuses the options',
-  () => {
-    const defaults = fc.constantFrom('all' as const, 'date' as const, 'time' as const)
-    const samples = fc.sample(fc.tuple(fc.integer(), defaults, dateOptions), {
-      numRuns: 6_000,
-      unbiased: true,
-    })
-    const cases = samples.flatMap(([seconds, fields, options]) => {
-      const ms = seconds * 997
-      const input = { ms, method: methods[fields], options }
-      try {
-        const resolved = resolveDateOptions('en-US', options as object, fields)
-        return [{ ...input, text: formatDate(new Date(ms), resolved) }]
-      } catch (error) {
-        return error instanceof RangeError ? [] : [{ ...input, text: (error as Error).name }]
-      }
-    })
-    const output = execFileSync(currentNode!, ['-e', formatInNode], {
-      input: JSON.stringify(cases),
-    })
-    const texts: string[] = JSON.parse(String(output))
-    const differences = cases.flatMap((it, i) =>
-      it.text === texts[i] ? [] : [`${JSON.stringify(it)} ${texts[i]}`],
-    )
-    expect(cases.length).toBeGreaterThan(1_000)
-    expect(differences).toEqual([])
-  },
-)
+test('formats dates as Node.js does, or refuses the options', async () => {
+  const defaults = fc.constantFrom('all' as const, 'date' as const, 'time' as const)
+  const samples = await fc.sample(fc.noBias(fc.tuple(fc.integer(), defaults, dateOptions)), {
+    numRuns: 6_000,
+  })
+  const cases = samples.flatMap(([seconds, fields, options]) => {
+    const ms = seconds * 997
+    const input = { ms, method: methods[fields], options }
+    try {
+      const resolved = resolveDateOptions('en-US', options as object, fields)
+      return [{ ...input, text: formatDate(new Date(ms), resolved) }]
+    } catch (error) {
+      return error instanceof RangeError ? [] : [{ ...input, text: (error as Error).name }]
+    }
+  })
+  const output = execFileSync(process.execPath, ['-e', formatInNode], {
+    input: JSON.stringify(cases),
+  })
+  const texts: string[] = JSON.parse(String(output))
+  const differences = cases.flatMap((it, i) =>
+    it.text === texts[i] ? [] : [`${JSON.stringify(it)} ${texts[i]}`],
+  )
+  expect(cases.length).toBeGreaterThan(1_000)
+  expect(differences).toEqual([])
+})

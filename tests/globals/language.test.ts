@@ -20,7 +20,7 @@ test(`lists every built-in of Node.js ${process.versions.node} as allowed or rem
   const bare = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
   const { unknown } = diffBuiltinsWithAllowlist(vm.runInContext('globalThis', bare))
   const advice =
-    'Add each name to app/simulation/platform/globals/language-allowlist.ts: as required (with a polyfill in polyfills.ts), ' +
+    'Add each name to app/simulation/platform/globals/language-allowlist.ts: as required, ' +
     'as optional (`?`), or to the denylist.'
   expect(unknown, advice).toEqual([])
 })

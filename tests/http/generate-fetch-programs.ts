@@ -52,13 +52,11 @@ function generateProgram(random: SeededRandom): string {
   const sentHeaders = abortPoint === 'sent' ? [] : headers
   const reader = abortPoint === 'reading' ? readers[0] : pick(readers)
   const [method, path] = [pick(methods), pick(paths)]
-  // Node.js 20 detaches a typed array when it sends it, so it cannot repeat such a request.
-  const usable = bodies.filter((body) => !(path.startsWith('/redirect') && body.includes('Uint8')))
   return `(async () => {
   const controller = new AbortController()
   ${abortAt('before')}
   const pending = get('${path}', {
-    method: '${method}', body: ${method === 'GET' ? 'undefined' : pick(usable)}, duplex: 'half',
+    method: '${method}', body: ${method === 'GET' ? 'undefined' : pick(bodies)}, duplex: 'half',
     headers: { ${sentHeaders.join(', ')} }, signal: controller.signal,
     redirect: '${pick(['follow', 'follow', 'follow', 'manual', 'error'])}',
   })

@@ -5,7 +5,6 @@ import { promisify } from 'node:util'
 import { afterAll, expect, test } from 'vitest'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { currentNode } from '../support/current-node.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { nodePrograms } from './node-programs.ts'
 
@@ -37,12 +36,13 @@ async function runInNode(client: string, server?: string): Promise<string> {
   const toArguments = (code: string): string[] => ['--input-type=module', '-e', code]
   const announce = "\nserver.on('listening', () => console.log(String(server.address().port)))"
   const child =
-    server && spawn(currentNode!, toArguments(`const port = 0${server}${announce}`), options)
+    server && spawn(process.execPath, toArguments(`const port = 0${server}${announce}`), options)
   try {
     const port = child ? Number((await once(child.stdout, 'data'))[0]) : 0
     const env = { ...options.env, API_URL: `http://127.0.0.1:${port}` }
     const code = `console.error = console.log\n${client}`
-    return (await promisify(execFile)(currentNode!, toArguments(code), { ...options, env })).stdout
+    return (await promisify(execFile)(process.execPath, toArguments(code), { ...options, env }))
+      .stdout
   } finally {
     if (child) child.kill('SIGKILL')
   }
@@ -52,7 +52,7 @@ async function runInNode(client: string, server?: string): Promise<string> {
 const omitFrames = (text: string): string =>
   text.trimEnd().replace(/(\n +(at |\.\.\. \d+ lines matching).*?(?=( \{|,)?$))+/gm, ' FRAMES')
 
-test.skipIf(currentNode === null).each(nodePrograms)('$title', async ({ client, server }) => {
+test.each(nodePrograms)('$title', async ({ client, server }) => {
   const { texts, warnings } = await simulate(helpers + client, server && `const port = 80${server}`)
   const expected = await runInNode(helpers + client, server)
   expect(omitFrames(texts.join('\n'))).toBe(omitFrames(expected))
@@ -71,7 +71,7 @@ test('the fingerprint covers the message of a logged error, but not its stack', 
   expect((await logErrors('a', 'late')).fingerprint).not.toBe(first.fingerprint)
 })
 
-test.skipIf(currentNode === null)('the option cache adds the headers of Node.js', async () => {
+test('the option cache adds the headers of Node.js', async () => {
   const client = `for (const cache of ['default', 'no-store', 'reload', 'no-cache', 'force-cache'])
     console.log(await (await fetch(process.env.API_URL, { cache })).text())`
   const server = `

@@ -1,5 +1,5 @@
 /** The shortcuts that make HTTP fast must not be observable. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { Headers as SimulatedHeaders } from '../../app/simulation/platform/globals/headers.ts'
 import {
@@ -24,7 +24,7 @@ const attempt = (read: () => unknown) => {
   }
 }
 
-test('a URL has the parts that it has in Node.js', () => {
+test('a URL has the parts that it has in Node.js', async () => {
   const SimulatedUrl = createUrlClass(nodeHostFunctions as HostFunctions) as typeof URL
   const url = fc.tuple(
     join('a', 'xn--', '-', '0x', '7', 'B', '.'),
@@ -34,7 +34,7 @@ test('a URL has the parts that it has in Node.js', () => {
   )
   const read = (Class: typeof URL, text: string) =>
     attempt(() => urlPartNames.map((name) => new Class(text)[name]))
-  fc.assert(
+  await fc.assert(
     fc.property(url, ([host, port, path, query]) => {
       const text = `http://${host}${port}/${path}${query}`
       expect(read(SimulatedUrl, text)).toEqual(read(URL, text))
@@ -43,10 +43,10 @@ test('a URL has the parts that it has in Node.js', () => {
   )
 })
 
-test('a copy of headers has the entries that it has in Node.js', () => {
+test('a copy of headers has the entries that it has in Node.js', async () => {
   const name = fc.constantFrom('a', 'B', 'b', 'cookie', 'Set-Cookie', 'x y')
   const pairs = fc.array(fc.tuple(name, join('v', ' ', '\t', 'é', ',')), { maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(pairs, (init) => {
       const copied = attempt(() => [...new SimulatedHeaders(new SimulatedHeaders(init))])
       expect(copied).toEqual(attempt(() => [...new Headers([...new Headers(init)])]))

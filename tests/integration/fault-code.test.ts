@@ -1,5 +1,5 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { faultSchema } from '../../app/model/protocol/input-schemas.ts'
 import type { FaultKind } from '../../app/model/sdk/fault-kinds.ts'
@@ -88,8 +88,8 @@ function evaluateFaults(code: string): Fault[] {
 const plain = (fault: Fault) => JSON.parse(JSON.stringify(fault))
 
 for (const [kind, arbitrary] of Object.entries(byKind)) {
-  test(`generates code that reproduces every ${kind} fault`, () => {
-    fc.assert(
+  test(`generates code that reproduces every ${kind} fault`, async () => {
+    await fc.assert(
       fc.property(arbitrary, (fault) => {
         expect(faultSchema.safeParse(fault).success).toBe(true)
         expect(evaluateFaults(formatFaultListAsCode([fault]))).toEqual([plain(fault)])

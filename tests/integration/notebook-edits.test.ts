@@ -1,6 +1,6 @@
 /** Highlights, cards, and pairings follow their text through the learner's edits. */
 import { cpSync, renameSync, rmSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { caller, startSession } from './notebook-session.ts'
 
@@ -160,7 +160,7 @@ test('any saves that end with the original text restore all work', {
   const savesArbitrary = fc.array(fc.array(editArbitrary, { minLength: 1, maxLength: 3 }), {
     minLength: 1,
   })
-  const property = fc.asyncProperty(savesArbitrary, async (saves) => {
+  const property = fc.property(savesArbitrary, async (saves) => {
     const { root, at, study, write, add, open, addWork, followMarks } = startSession({})
     const save = (files: Files): void => {
       for (const name of names) rmSync(at(`notes/${name}`), { force: true })

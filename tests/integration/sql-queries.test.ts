@@ -36,7 +36,7 @@ const randomEventCount = isThoroughTestRun ? 30 : 6
 
 /** Generates a fixed sequence of pseudorandom numbers. */
 function* generateRandom(max: number): Generator<number> {
-  for (let x = 12_345; ; ) {
+  for (let x = 12_345; ;) {
     x = (Math.imul(x, 1_103_515_245) + 12_345) >>> 0
     yield 1 + (x % max)
   }

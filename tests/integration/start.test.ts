@@ -105,10 +105,9 @@ test.runIf(isPosix).each([
 })
 
 test.each([
-  ['18.20.5', 1],
-  ['20.18.3', 1],
-  ['22.11.0', 1],
-  ['22.12.0', 0],
+  ['20.19.0', 1],
+  ['24.14.0', 1],
+  ['26.0.0', 0],
 ])('with Node.js %s, exits with %i', async (version, code) => {
   const file = write(
     'version.cjs',

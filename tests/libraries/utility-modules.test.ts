@@ -6,7 +6,7 @@ import path from 'node:path'
 import querystring from 'node:querystring'
 import url from 'node:url'
 import util from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isIP } from '../../app/simulation/platform/modules/utilities/is-ip.ts'
 import { createPathModule } from '../../app/simulation/platform/modules/utilities/path.ts'
@@ -76,9 +76,9 @@ test.each<[string, Task, Task, fc.Arbitrary<unknown>[]]>([
     util.format,
     [orAbsent(placeholders), scalars, scalars],
   ],
-])('%s agrees with Node.js', (_, ours, original, parameters) => {
+])('%s agrees with Node.js', async (_, ours, original, parameters) => {
   const agrees = (args: unknown[]): void => {
     expect(attempt(ours, args)).toBe(attempt(original, args))
   }
-  fc.assert(fc.property(fc.tuple(...parameters), agrees), { numRuns: 1_000, seed: 1 })
+  await fc.assert(fc.property(fc.tuple(...parameters), agrees), { numRuns: 1_000, seed: 1 })
 })

@@ -18,7 +18,6 @@ import {
   serverTestTimeoutMs,
   startExistingServers,
 } from '../servers/existing-servers.ts'
-import { currentNode } from '../support/current-node.ts'
 import { blockingPrograms } from './blocking-programs.ts'
 import { databasePrograms, overlappingPrograms } from './database-programs.ts'
 import { disconnectPrograms } from './disconnect-programs.ts'
@@ -45,14 +44,14 @@ const redisProgram = findRedisProgram(readMachineInfo(process.env, path.delimite
 // The programs depend on real time, so a busy machine can disturb one attempt.
 const options = { retry: 1 }
 
-describe.skipIf(currentNode === null)('on Node.js', () => {
+describe('on Node.js', () => {
   const others = programs.filter((program) => !withServers.includes(program))
   test.each(others)('$title', options, async (program) => {
     expect(await runOnNode(program)).toEqual(program.result)
   })
 })
 
-describe.skipIf(currentNode === null || !hasServers || !redisProgram)('with servers', () => {
+describe.skipIf(!hasServers || !redisProgram)('with servers', () => {
   let servers: ExistingServers
   let redis: WatchedProcess
   let redisUrl: string

@@ -3,7 +3,6 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import net from 'node:net'
 import { findFreePorts } from '../../workers/servers/infrastructure/private-rabbitmq.ts'
-import { currentNode } from '../support/current-node.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { type ProductionProgram, programPrelude } from './program-types.ts'
 
@@ -74,7 +73,7 @@ export async function runOnNode(
       // The package `redis` only re-exports this one, which the repository has.
       const source = services[name]!.replace("from 'redis'", "from '@redis/client'")
       const code = prelude + source + epilogue
-      const child = spawn(currentNode!, ['--input-type=module', '-e', code], {
+      const child = spawn(process.execPath, ['--input-type=module', '-e', code], {
         cwd: repositoryRoot,
         env: { ...env, PORT: String(ports[index]) },
         stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

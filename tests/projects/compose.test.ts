@@ -9,7 +9,7 @@ import { listServers } from '../../app/content/project/list-servers.ts'
 import type { LabDeployment } from '../../app/model/protocol/lab-deployment.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
-const compose = path.join(process.env.ORRERY_PROJECT_TOOLS ?? '', 'bin', 'docker-compose')
+const compose = path.join(process.env.ORRERY_COMPOSE ?? '', 'bin', 'docker-compose')
 
 const values = ['2026-01-01', '2026-01-01T10:00:00+02:00', '1_000', '0X1F', '010', '1e3', 'no', '~']
 const env = Object.fromEntries(values.map((value, index) => [`VALUE_${index}`, value]))

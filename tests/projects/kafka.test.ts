@@ -7,14 +7,14 @@ import { Client } from '../kafka/programs/client.ts'
 import { serverTestTimeoutMs, startExistingPostgres } from '../servers/existing-servers.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { useLabExport } from './export-lab.ts'
-import { patience, RunningProject, toolsFolder } from './running-project.ts'
+import { patience, RunningProject } from './running-project.ts'
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
 
-const canRun = hasKafka && installedPostgresBinaries !== null && toolsFolder !== undefined
+const canRun = hasKafka && installedPostgresBinaries !== null
 if (!canRun)
   process.stderr.write(
-    `The exported projects that use Kafka are not run, because they need ORRERY_PROJECT_TOOLS, PostgreSQL, and Kafka. ${kafkaAdvice}\n`,
+    `The exported projects that use Kafka are not run, because they need PostgreSQL and Kafka. ${kafkaAdvice}\n`,
   )
 
 describe.skipIf(!canRun)('an exported project', () => {

@@ -9,7 +9,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { createClient } from '@redis/client'
 import amqp from 'amqplib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readMachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
@@ -31,20 +31,20 @@ import { createSuiteFolder, createTestFolder, writeFiles } from '../support/temp
 import { editedCode } from './edited-code.ts'
 import { expectedEffects, publishers } from './expected-effects.ts'
 import { useLabExport } from './export-lab.ts'
-import { patience, RunningProject, toolsFolder } from './running-project.ts'
+import { patience, projectPath, RunningProject } from './running-project.ts'
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
 
 const redisProgram = findRedisProgram(readMachineInfo(process.env, path.delimiter, os.tmpdir()))
-const canRun = hasServers && redisProgram !== null && toolsFolder !== undefined
+const canRun = hasServers && redisProgram !== null
 if (!canRun)
-  process.stderr.write(
-    'The exported projects are not run, because they need ORRERY_PROJECT_TOOLS and three servers.\n',
-  )
+  process.stderr.write('The exported projects are not run, because they need three servers.\n')
 
 const seed = Number(process.env.ORRERY_SAMPLE_SEED ?? 1)
-const shuffle = <T>(items: T[]): T[] =>
-  fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 })[0]!
+const shuffle = async <T>(items: T[]): Promise<T[]> =>
+  (
+    await fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { seed, numRuns: 1 })
+  )[0]!
 
 describe.skipIf(!canRun)('an exported project', () => {
   const exportLab = useLabExport()
@@ -122,7 +122,7 @@ describe.skipIf(!canRun)('an exported project', () => {
     async (id, expected) => {
       const { project, amqpUrl } = await prepare(id)
       await project.checkComposeFile()
-      const order = shuffle(project.instances.filter(({ isOptional }) => !isOptional))
+      const order = await shuffle(project.instances.filter(({ isOptional }) => !isOptional))
       // The consumers start only after the requests, unless the pattern needs them sooner.
       const late = order.filter(
         ({ portOffset }) => portOffset === undefined && !expected.subscriptions,
@@ -163,7 +163,7 @@ describe.skipIf(!canRun)('an exported project', () => {
   })
 
   test.skipIf(!grpcurlFolder)('rpc-and-rest serves gRPC to grpcurl', async () => {
-    const env = { PATH: `${grpcurlFolder}:${toolsFolder}/bin:/usr/bin:/bin` }
+    const env = { PATH: `${grpcurlFolder}:${projectPath}` }
     const { project } = await prepare('rpc-and-rest', { scenario: 'revenue' }, env)
     await project.start(project.instances)
     const [transfer, stream] = project.listRequests('grpcurl').map((it) => project.localize(it))
@@ -229,7 +229,7 @@ describe.skipIf(!canRun)('an exported project', () => {
       const agent = new http.Agent({ keepAlive: true, maxFreeSockets: 1 })
       let sent = 0
       const sendAndMeasureMb = async (count: number): Promise<number> => {
-        for (const total = sent + count; sent < total; ) {
+        for (const total = sent + count; sent < total;) {
           const batch = Array.from({ length: 250 }, () => {
             const request = http.request(url, { method: 'POST', agent }, (response) =>
               statuses.push(response.resume().statusCode),

@@ -12,7 +12,8 @@ import type { ProjectInstance } from '../../app/content/project/create-manifest.
 import { isListening } from '../../workers/servers/infrastructure/private-rabbitmq.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
-export const toolsFolder = process.env.ORRERY_PROJECT_TOOLS
+/** Has Node.js, npm, and the system's programs. */
+export const projectPath = `${path.dirname(process.execPath)}:/usr/bin:/bin`
 /** Allows for a very busy machine. */
 export const patience = { timeout: 90_000, interval: 250 }
 
@@ -42,7 +43,7 @@ export class RunningProject {
 
   constructor(folder: string, variables: ServerVariables) {
     this.#folder = folder
-    this.#env = { PATH: `${toolsFolder}/bin:/usr/bin:/bin`, HOME: folder, ...variables }
+    this.#env = { PATH: projectPath, HOME: folder, ...variables }
     this.instances = JSON.parse(this.#read('services.json')).instances
     this.#linkDependencies()
     onTestFinished(() => this.stop())

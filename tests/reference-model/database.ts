@@ -30,11 +30,7 @@ export interface ReferenceTransaction {
 }
 /** A statement, a transaction boundary, or a closed connection (`gone`). */
 export type ReferenceDatabaseOperation =
-  | keyof typeof referenceStatements
-  | 'begin'
-  | 'commit'
-  | 'rollback'
-  | 'gone'
+  keyof typeof referenceStatements | 'begin' | 'commit' | 'rollback' | 'gone'
 
 interface Job {
   readonly instance: ReferenceInstance

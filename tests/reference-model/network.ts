@@ -133,7 +133,7 @@ export class ReferenceNetwork {
     if (!isCut(at)) return null
     // Extend the interval over every partition that it touches.
     const merged = { from: at, until: at }
-    for (let grew = true; grew; ) {
+    for (let grew = true; grew;) {
       grew = false
       for (const cut of cuts) {
         if (cut.from > merged.until || cut.until < merged.from) continue

@@ -21,7 +21,7 @@ test.runIf(isStrict)('every server and client is installed', () => {
     RabbitMQ: hasServers,
     'RabbitMQ 4': process.env.ORRERY_RABBITMQ_4,
     Kafka: hasKafka,
-    'Compose and Node.js for exported projects': process.env.ORRERY_PROJECT_TOOLS,
+    Compose: process.env.ORRERY_COMPOSE,
     protoc: protocProgram,
     grpcurl: process.env.ORRERY_GRPCURL,
     'the clients of live runs': hasClients,

@@ -20,7 +20,7 @@ test.for(['webhook', 'job'])(
     const run = (command: string) =>
       new Promise<{ code: number; text: string }>((resolve) =>
         exec(command, { cwd, env: toolchainEnv }, (error, out, messages) =>
-          resolve({ code: error?.code ?? 0, text: out + messages }),
+          resolve({ code: Number(error?.code ?? 0), text: out + messages }),
         ),
       )
     const readme = readFileSync(path.join(cwd, 'README.md'), 'utf8')

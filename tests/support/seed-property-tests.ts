@@ -1,4 +1,4 @@
 /** Gives every property test a fixed seed, so that one commit always has the same result. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: 1 })

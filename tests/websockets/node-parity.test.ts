@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { recentNode, runOnNode } from './run-on-node.ts'
+import { runOnNode } from './run-on-node.ts'
 import { createSocketRunner } from './socket-lab.ts'
 import { clientHelpers, serverSource, sharedPrograms, wsPrograms } from './socket-programs.ts'
 
@@ -16,7 +16,7 @@ describe.each([
   ['the standard client', '', sharedPrograms],
   ['the client of ws', "import WebSocket from 'ws'", { ...sharedPrograms, ...wsPrograms }],
 ])('%s behaves as on Node.js', (_, imports, programs) => {
-  test.skipIf(!imports && !recentNode).each(Object.keys(programs))('with %s', async (name) => {
+  test.each(Object.keys(programs))('with %s', async (name) => {
     const client = clientHelpers + programs[name]
     const faults = listFaults(client)
     const simulated = await run({ server: serverSource, imports, client, faults })

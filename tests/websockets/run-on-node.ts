@@ -5,10 +5,6 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
 
-/** The standard client of earlier versions omits events. Electron contains a recent Node.js. */
-export const recentNode =
-  Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : process.env.ORRERY_ELECTRON
-
 const prelude = `import { setTimeout as sleep } from 'node:timers/promises'
 const log = (...values) => process.send({ text: JSON.stringify(values) })
 const port = 0
@@ -24,7 +20,7 @@ interface Report {
 
 function start(source: string, logs: string[]): ChildProcess {
   const args = ['--input-type=module', '-e', prelude + source]
-  const child = spawn(recentNode ?? process.execPath, args, {
+  const child = spawn(process.execPath, args, {
     cwd: repositoryRoot,
     env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

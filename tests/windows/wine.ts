@@ -61,7 +61,7 @@ export class Wine {
 
   /** Downloads Node.js from conda-forge if it is missing, and creates the prefix. */
   install(): void {
-    const source = ['--platform', 'win-64', '-c', 'conda-forge', 'nodejs=22']
+    const source = ['--platform', 'win-64', '-c', 'conda-forge', 'nodejs=26']
     if (!process.env.ORRERY_WINDOWS_NODE && !existsSync(node))
       execFileSync('micromamba', ['create', '-y', '-q', '-p', installation, ...source])
     execFileSync('wine', ['winecfg', '-v', 'win10'], { env: this.#env, stdio: 'ignore' })

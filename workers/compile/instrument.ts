@@ -52,8 +52,7 @@ interface FunctionState {
  * attributed to the learner's line that called it.
  */
 export type LinkedRole =
-  | { readonly kind: 'learner'; readonly lineOffset: number }
-  | { readonly kind: 'library' }
+  { readonly kind: 'learner'; readonly lineOffset: number } | { readonly kind: 'library' }
 
 const staticImportAdvice = 'Use an `import` statement at the top of the file'
 const promiseCombinators: ReadonlySet<string> = new Set(['all', 'allSettled', 'any', 'race'])

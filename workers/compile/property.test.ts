@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compileService } from '../compile.ts'
 import { SourceLineIndex } from './source-file.ts'
@@ -140,7 +140,7 @@ async function run(code: string, isCompiled: boolean): Promise<ProgramResult> {
 test('preserves the behavior and line numbers of 200 random programs', async () => {
   let waits = 0
   await fc.assert(
-    fc.asyncProperty(programs, async (program) => {
+    fc.property(programs, async (program) => {
       const source = `import { call, log } from 'orrery';${program}`
       const result = compileService('order.ts', source)
       if (!result.ok) throw new Error(result.problem.message)

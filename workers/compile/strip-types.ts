@@ -18,8 +18,7 @@ import {
 
 /** The JavaScript text and its syntax tree, or a compile error. */
 export type StripTypesResult =
-  | { ok: true; text: string; tree: Program }
-  | { ok: false; problem: RunProblem }
+  { ok: true; text: string; tree: Program } | { ok: false; problem: RunProblem }
 
 const require = createRequire(import.meta.url)
 let loaded: typeof transformSync | null = null

@@ -80,7 +80,7 @@ const selectMetadata = (headers: object): Record<string, string> =>
 
 /** Passes the connections that begin as HTTP/2 to a gRPC server. */
 export function acceptGrpc(server: Server, options: GrpcListenerOptions): void {
-  const grpcServer = createServer().on('stream', (stream, headers) => {
+  const grpcServer = createServer().on('stream', (stream: ServerHttp2Stream, headers) => {
     // An error also closes the stream.
     stream.on('error', () => {})
     serveCall(stream, headers, options)

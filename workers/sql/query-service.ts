@@ -144,7 +144,7 @@ export class SqlQueryService {
       this.#respond(pending, message.answer)
       this.#runNext()
     })
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       if (worker === this.#worker)
         this.#terminate(`The query terminated its database: ${error.message}.`)
     })

@@ -142,7 +142,7 @@ export class ThreadManager implements InstanceThreadHost {
         onWorkerError({ code: 'database', message: text, file, line, service })
       }
     })
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       onWorkerError({
         code: 'database',
         message: `The database of ${plan.name} failed: ${error.message}`,
@@ -197,7 +197,7 @@ export class ThreadManager implements InstanceThreadHost {
       proxy.receive(bytes)
       onBatch()
     })
-    worker.on('error', (error) => {
+    worker.on('error', (error: Error) => {
       if (this.#slots.get(lane) !== slot) return
       onWorkerError(createThreadProblem(service, instance, error))
     })

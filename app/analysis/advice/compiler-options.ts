@@ -8,8 +8,8 @@ export const compilerOptions = {
   moduleResolution: 100, // Bundler
   // Treats every file as a module, even if it has no imports.
   moduleDetection: 3,
-  // The features that every supported Node.js version has or gets from a polyfill. Keep this in
-  // sync with patterns/tsconfig.json.
+  // The features that both Node.js and Electron have. Keep this in sync with
+  // patterns/tsconfig.json.
   lib: ['es2024', 'esnext.array', 'esnext.collection', 'esnext.iterator', 'esnext.promise'],
   types: [],
   strict: true,

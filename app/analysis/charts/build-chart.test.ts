@@ -1,5 +1,5 @@
 /** Compares what the charts draw with the trace of the same run. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   runTestSimulation,
@@ -74,7 +74,7 @@ const format = (points: readonly ChartPoint[]) =>
 
 test('draws the dots, steps, rates, and percentiles that the trace contains', async () => {
   const forms = new Set<string>()
-  const property = fc.asyncProperty(requests, async (planned) => {
+  const property = fc.property(requests, async (planned) => {
     const { run, trace, logged } = await runShop(planned)
     const calls = Array.from({ length: trace.count }, (_, i) => i + 1)
       .filter((row) => ['reply', 'fail'].includes(trace.kindName(row)))
@@ -230,7 +230,7 @@ test('sums the rows of a table at each commit, and draws nothing for an unknown 
   expect(format(difference.lines[0]!.steps)).toEqual(['0 5', '250 2', '500 0', '2000 0'])
 })
 
-test('keeps the extremes of every interval when it reduces many points', () => {
+test('keeps the extremes of every interval when it reduces many points', async () => {
   const property = fc.property(
     fc.array(fc.integer({ min: -50, max: 999 }), { minLength: 400, maxLength: 400 }),
     (values) => {
@@ -265,5 +265,5 @@ test('keeps the extremes of every interval when it reduces many points', () => {
       }
     },
   )
-  fc.assert(property, { numRuns: 25 })
+  await fc.assert(property, { numRuns: 25 })
 })

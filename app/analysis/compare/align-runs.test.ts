@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   buildSyntheticTrace,
@@ -75,8 +75,8 @@ function describeUnmatched(trace: TraceReader, mateOf: (row: number) => number):
   return rows
 }
 
-test('aligns a run with itself without differences', () => {
-  fc.assert(
+test('aligns a run with itself without differences', async () => {
+  await fc.assert(
     fc.property(workload, (requests) => {
       const alignment = alignRuns(buildSyntheticTrace(requests), buildSyntheticTrace(requests))
       expectValidAlignment(alignment)
@@ -86,8 +86,8 @@ test('aligns a run with itself without differences', () => {
   )
 })
 
-test('puts each row of any two runs on exactly one line, in order', () => {
-  fc.assert(
+test('puts each row of any two runs on exactly one line, in order', async () => {
+  await fc.assert(
     fc.property(workload, workload, (first, second) => {
       const alignment = alignRuns(buildSyntheticTrace(first), buildSyntheticTrace(second))
       expectValidAlignment(alignment)
@@ -99,8 +99,8 @@ test('puts each row of any two runs on exactly one line, in order', () => {
   )
 })
 
-test('matches the same rows regardless of which run is A', () => {
-  fc.assert(
+test('matches the same rows regardless of which run is A', async () => {
+  await fc.assert(
     fc.property(workload, workload, (first, second) => {
       const forward = alignRuns(buildSyntheticTrace(first), buildSyntheticTrace(second))
       const backward = alignRuns(buildSyntheticTrace(second), buildSyntheticTrace(first))
@@ -115,12 +115,12 @@ test('matches the same rows regardless of which run is A', () => {
   )
 })
 
-test('matches every row when only timing and interleaving differ', () => {
+test('matches every row when only timing and interleaving differ', async () => {
   const shifted = fc.array(fc.tuple(fc.nat(300), fc.integer({ min: 0, max: 90 })), {
     minLength: 8,
     maxLength: 8,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(workload, shifted, (requests, shifts) => {
       const later = requests
         .map((first, i) => ({ ...first, atUs: first.atUs + shifts[i]![0], paceUs: shifts[i]![1] }))
@@ -138,9 +138,9 @@ test('matches every row when only timing and interleaving differ', () => {
   )
 })
 
-test('reports an inserted or removed step as unmatched rows', () => {
+test('reports an inserted or removed step as unmatched rows', async () => {
   const place = fc.tuple(fc.nat(), fc.nat())
-  fc.assert(
+  await fc.assert(
     fc.property(workload, place, (requests, [which, where]) => {
       fc.pre(requests.length > 0)
       const index = which % requests.length

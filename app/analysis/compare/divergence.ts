@@ -8,15 +8,7 @@ import type { TraceReader } from '../../model/trace/reader.ts'
 import { rowPayloadsEqual } from './payload-equality.ts'
 
 export type TraceRowField =
-  | 'kind'
-  | 'time'
-  | 'instance'
-  | 'peer'
-  | 'name'
-  | 'value'
-  | 'parent'
-  | 'request'
-  | 'payload'
+  'kind' | 'time' | 'instance' | 'peer' | 'name' | 'value' | 'parent' | 'request' | 'payload'
 
 /** The point at which two runs diverge. */
 export interface RunDivergence {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseLenientJson } from './lenient-json.ts'
 
@@ -34,8 +34,8 @@ test.each([
   expect([read.value, read.lost[0]]).toEqual([value, firstLoss])
 })
 
-test('parses valid JSON exactly and recovers the entries before a truncation', () => {
-  fc.assert(
+test('parses valid JSON exactly and recovers the entries before a truncation', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue(), { minKeys: 1 }), (value) => {
       const text = JSON.stringify(value)
       expect(parseLenientJson(text)).toEqual({ value: JSON.parse(text), lost: [], isStrict: true })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseLosslessJson, stringifyLosslessJson } from './lossless-json.ts'
 
@@ -17,8 +17,8 @@ test.each([
   expect(parseLosslessJson(text)).toEqual(value)
 })
 
-test('parses like JSON.parse but preserves the digits of large integers', () => {
-  fc.assert(
+test('parses like JSON.parse but preserves the digits of large integers', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.bigInt(), (value, number) => {
       const text = `{"a":${JSON.stringify(value)},"b":${number}}`
       const parsed = parseLosslessJson(text) as { a: unknown; b: number | bigint }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCurl } from './parse-curl.ts'
 
@@ -77,11 +77,11 @@ const quotings: Record<string, (text: string) => string> = {
     }).replace(/%(?=\w)/g, '%^')}^"`,
 }
 
-test.each(Object.keys(quotings))('a body from %s is exact, or it is refused', (browser) => {
+test.each(Object.keys(quotings))('a body from %s is exact, or it is refused', async (browser) => {
   const quote = quotings[browser]!
   const unit = fc.constantFrom(...'an01 \t\n!"\'\\$`%^&|<>{}#;é€😀')
   let refusals = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit, minLength: 1 }), (body) => {
       const parsed = parseCurl(`curl ${quote('http://order/')} --data-raw ${quote(body)}`)
       if ('problem' in parsed) refusals++

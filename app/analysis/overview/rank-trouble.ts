@@ -5,8 +5,7 @@ import { getDurationUs, isFailedRequest } from './served-requests.ts'
 import { listSystemChanges } from './system-changes.ts'
 
 export type OverviewPart =
-  | ({ readonly kind: 'service' } & ServiceTraffic)
-  | ({ readonly kind: 'queue' } & QueueBacklog)
+  ({ readonly kind: 'service' } & ServiceTraffic) | ({ readonly kind: 'queue' } & QueueBacklog)
 
 /** A service is slow if a request takes this long, and this many times as long as its median. */
 const minSlowUs = 100_000

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createOutboxRun } from '../../../tests/fixtures/outbox-run.ts'
 import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
@@ -42,9 +42,9 @@ test('encodes no rows for an empty or oversized trace', async () => {
   expect(await decodeReplayRows([])).toBeNull()
 })
 
-test('preserves any number through delta encoding', () => {
+test('preserves any number through delta encoding', async () => {
   const number = fc.oneof(fc.double(), fc.maxSafeInteger(), fc.integer(), fc.constant(-0))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(number, number)), (pairs) => {
       const output = new VarintWriter()
       for (const [value, from] of pairs) output.difference(value, from)
@@ -55,7 +55,7 @@ test('preserves any number through delta encoding', () => {
   )
 })
 
-test('either decodes or rejects arbitrarily corrupted bytes', () => {
+test('either decodes or rejects arbitrarily corrupted bytes', async () => {
   const packed = packTrace(makeTrace(3))!
   // Truncated bytes never decode, so half of the cases keep their length.
   const cuts = fc.oneof(fc.constant(0), fc.nat(40))
@@ -63,7 +63,7 @@ test('either decodes or rejects arbitrarily corrupted bytes', () => {
     at: fc.nat(packed.length - 1),
     bytes: fc.uint8Array({ minLength: 1, maxLength: 8 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), cuts, (changes, cut) => {
       const bytes = packed.slice(0, packed.length - cut)
       for (const { at, bytes: written } of changes) {

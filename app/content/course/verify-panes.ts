@@ -238,7 +238,7 @@ class PanesVerifier {
       throw new Error(`The chart "${definition.title}" has no data.`)
     const lines = chart.lines.slice(0, 8).map(({ name, run, steps, dots }) => {
       const points = [...steps, ...dots]
-      const highest = points.reduce((most, { value }) => (value > most ? value : most), 0)
+      const highest = points.reduce((most, { value }) => Math.max(most, value), 0)
       return `${name}${run ? ` (${compare})` : ''} has ${points.length} points up to ${formatCostValue(highest)}`
     })
     this.found.push(`Chart "${definition.title}": ${lines.join('; ')}`)

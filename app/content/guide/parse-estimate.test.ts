@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type EstimateProblem, parseEstimate } from './parse-estimate.ts'
 import { formatEstimate } from './units.ts'
@@ -64,10 +64,10 @@ test.each(refused)('reports %s for %s', (problem, unit, inputs) => {
     expect(parseEstimate(input, unit), input).toMatchObject({ ok: false, problem })
 })
 
-test('returns a positive number or a problem for any sequence of tokens', () => {
+test('returns a positive number or a problem for any sequence of tokens', async () => {
   const token = fc.constantFrom(...'1 0 2.5 , . k MB Gbps s day % ( ) * / + - ^ e'.split(' '), ' ')
   const unit = fc.constantFrom('TB', 'Gbit/s', 'Mbps', 'rps', 'min', 'servers')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(token), unit, (tokens, asked) => {
       const parsed = parseEstimate(`3${tokens.join('')}`, asked)
       expect(!parsed.ok || (parsed.value > 0 && Number.isFinite(parsed.value))).toBe(true)

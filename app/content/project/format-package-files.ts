@@ -5,7 +5,7 @@ import { toVariableName } from './translate-addresses.ts'
 
 export const formatJson = (value: object): string => `${JSON.stringify(value, null, 2)}\n`
 
-const dockerfile = `FROM node:24-slim
+const dockerfile = `FROM node:26-slim
 WORKDIR /app
 COPY package*.json ./
 RUN npm install --omit=dev
@@ -37,7 +37,7 @@ export function formatPackageFiles(
       name,
       private: true,
       type: 'module',
-      engines: { node: '>=22.18' },
+      engines: { node: '>=26' },
       scripts: { start: 'node support/start.ts' },
       dependencies: pin([...packages]),
       devDependencies: pin(types),

@@ -78,7 +78,7 @@ function formatInstructions({ manifest, servers }: ReadmeContents): string {
     'With Docker:',
     formatShellBlock('docker compose up --build'),
     'If a port is in use, find its variable in `compose.yaml`, and set it to another number in a file named `.env`.',
-    `Or with ${formatList(['Node.js 22.18 or later', ...servers.map(({ title }) => title)])}:`,
+    `Or with ${formatList(['Node.js 26 or later', ...servers.map(({ title }) => title)])}:`,
     formatShellBlock('npm install\nnpm start'),
     '`npm start` reads these variables from the environment or from a file named `.env`:',
     formatTable(

@@ -58,8 +58,11 @@ export class StorableMiniSearch<Document> extends MiniSearch<Document> {
     for (const [term, storedFields] of group) {
       // Documents that were added after the restoration can have the term too.
       const fields = this._index.fetch(term, () => new Map())
-      for (const [field, counts] of storedFields)
-        fields.set(field, new Map([...counts, ...(fields.get(field) ?? [])]))
+      for (const [field, counts] of storedFields) {
+        // MiniSearch has not seen these postings, so it has not removed those of discarded texts.
+        const current = counts.filter(([id]) => this._documentIds.has(id))
+        fields.set(field, new Map([...current, ...(fields.get(field) ?? [])]))
+      }
     }
   }
 }

@@ -197,14 +197,7 @@ export interface DatabaseDeclaration {
 }
 
 export type MachineKind =
-  | 'instance'
-  | 'database'
-  | 'read-replica'
-  | 'cache'
-  | 'broker'
-  | 'log'
-  | 'object-store'
-  | 'cdn'
+  'instance' | 'database' | 'read-replica' | 'cache' | 'broker' | 'log' | 'object-store' | 'cdn'
 
 /** A billed part of a system that can fail. */
 export interface Machine {

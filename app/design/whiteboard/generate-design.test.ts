@@ -1,5 +1,5 @@
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sampleBoards } from '../../../tests/challenges/random-boards.ts'
 import { compileService } from '../../../workers/compile.ts'
@@ -68,7 +68,7 @@ describe.each(challenges)('$id', (challenge) => {
   })
 })
 
-test('the name of a machine is refused, or it changes only strings and comments', () => {
+test('the name of a machine is refused, or it changes only strings and comments', async () => {
   const { kit, board } = load('url-shortener', 4)
   const listTokens = (target: Board) =>
     Object.entries(generateDesign(kit, target, 4).design?.files ?? {})
@@ -77,7 +77,7 @@ test('the name of a machine is refused, or it changes only strings and comments'
   const expected = listTokens(board)
   const valid = ['constructor', 'db', 'class', 'input', 'lib', 'my-cache', 'memory', 'timeout']
   const invalid = ["it's", 'a*/b', 'a\nb', '../api', '__proto__', 'Größe', '', 'system', '$&']
-  const random = fc.sample(fc.string({ minLength: 4 }), { numRuns: 5, seed: 1 })
+  const random = await fc.sample(fc.string({ minLength: 4 }), { numRuns: 5, seed: 1 })
   const machines = [
     { kind: 'service', name: 'counter' },
     { kind: 'database', name: 'main' },

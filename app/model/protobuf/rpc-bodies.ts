@@ -72,7 +72,7 @@ export class StreamEndFinder {
   #skippedBytes = 0
 
   add(bytes: Uint8Array): void {
-    for (let offset = 0; offset < bytes.length; ) {
+    for (let offset = 0; offset < bytes.length;) {
       if (this.#skippedBytes > 0) {
         const count = Math.min(this.#skippedBytes, bytes.length - offset)
         this.#skippedBytes -= count

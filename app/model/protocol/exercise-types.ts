@@ -60,8 +60,7 @@ export interface ExerciseDescription
  * The verdict on a part does not count as a submission.
  */
 export type GradingScope =
-  | 'declared-trials'
-  | { readonly trial: string; readonly scenario: string; readonly seed: number }
+  'declared-trials' | { readonly trial: string; readonly scenario: string; readonly seed: number }
 
 /** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {

@@ -19,13 +19,7 @@ import type { RunProblem, RunSpec } from './run-types.ts'
  * - `comparisons`: no search; only the runs that the lab's comparisons name.
  */
 export type SweepMode =
-  | 'seeds'
-  | 'crash-points'
-  | 'messages'
-  | 'orders'
-  | 'mix'
-  | 'clocks'
-  | 'comparisons'
+  'seeds' | 'crash-points' | 'messages' | 'orders' | 'mix' | 'clocks' | 'comparisons'
 
 /**
  * The crash points of a sweep. `all` crashes every instance (around its SDK calls, after each

@@ -4,9 +4,7 @@
 declare module 'redis' {
   type OneOrMany<Item> = Item | readonly Item[]
   type Pairs<Value> =
-    | Readonly<Record<string, Value>>
-    | readonly (readonly [string, Value])[]
-    | readonly Value[]
+    Readonly<Record<string, Value>> | readonly (readonly [string, Value])[] | readonly Value[]
   type ExpireMode = 'NX' | 'XX' | 'GT' | 'LT'
   /** A number, `-inf`, `+inf`, or an exclusive bound such as `(5`. */
   type ScoreBound = number | string
@@ -445,13 +443,7 @@ declare module 'redis' {
     pUnsubscribe(patterns?: OneOrMany<string>, listener?: MessageListener): Promise<void>
   }
   type ClientEvent =
-    | 'connect'
-    | 'ready'
-    | 'error'
-    | 'reconnecting'
-    | 'terminated'
-    | 'end'
-    | (string & {})
+    'connect' | 'ready' | 'error' | 'reconnecting' | 'terminated' | 'end' | (string & {})
   type MessageListener = (message: string, channel: string) => unknown
   interface CommandOptions {
     /**

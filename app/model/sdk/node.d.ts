@@ -7,15 +7,7 @@
 /// <reference path="./websockets.d.ts" />
 
 type BufferEncoding =
-  | 'utf8'
-  | 'utf-8'
-  | 'utf16le'
-  | 'ascii'
-  | 'latin1'
-  | 'binary'
-  | 'base64'
-  | 'base64url'
-  | 'hex'
+  'utf8' | 'utf-8' | 'utf16le' | 'ascii' | 'latin1' | 'binary' | 'base64' | 'base64url' | 'hex'
 
 /** A sequence of bytes that can be converted to and from text. */
 interface Buffer<Memory extends ArrayBufferLike = ArrayBuffer> extends Uint8Array<Memory> {

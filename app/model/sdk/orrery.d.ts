@@ -911,11 +911,7 @@ export interface LabSpec {
 export type UntoleratedFaultKind = 'crash' | 'pause' | 'partition' | 'duplicate' | 'delay' | 'knob'
 /** The checks that `orrery verify` evaluates in every lab. */
 export type BuiltinCheckId =
-  | 'uncaught-errors'
-  | 'unfinished-requests'
-  | 'recovery'
-  | 'lost-requests'
-  | 'aborted-runs'
+  'uncaught-errors' | 'unfinished-requests' | 'recovery' | 'lost-requests' | 'aborted-runs'
 /** A known limit of the pattern: a fault under which certain checks fail. */
 export interface UntoleratedFault {
   /** The kind of fault, or several kinds that fail for the same reason. */

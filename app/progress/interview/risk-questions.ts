@@ -2,15 +2,7 @@
 import type { InterviewQuestion } from './parse-interview.ts'
 
 export type RiskKind =
-  | 'standby'
-  | 'duplicate'
-  | 'shards'
-  | 'scan'
-  | 'zone'
-  | 'cache'
-  | 'broker'
-  | 'instance'
-  | 'misses'
+  'standby' | 'duplicate' | 'shards' | 'scan' | 'zone' | 'cache' | 'broker' | 'instance' | 'misses'
 
 /** What a question can name without saying what is wrong with it. */
 export interface RiskSubject {

@@ -15,6 +15,7 @@ export interface FlashcardReview {
 }
 
 // Fuzzing is disabled so that the same reviews always produce the same schedule.
+/** This scheduler uses FSRS-6. Another model would move the due dates of stored reviews. */
 const scheduler = fsrs({ enable_fuzz: false })
 const dayMs = 86_400_000
 
@@ -35,7 +36,7 @@ export function getStudyCardKey(card: CardName): string {
 }
 
 /** A card's memory without its schedule, which later reviews do not depend on. */
-type Strength = Omit<Memory, 'due' | 'elapsed_days' | 'scheduled_days' | 'last_review'>
+type Strength = Omit<Memory, 'due' | 'scheduled_days' | 'last_review'>
 
 /** The next state and learning step depend only on the current ones and the grade. */
 const nextStages = new Map<string, Pick<Memory, 'state' | 'learning_steps'>>()
@@ -81,7 +82,11 @@ class CardHistory {
     const transition = `${before?.state} ${before?.learning_steps} ${grade}`
     if (!nextStages.has(transition)) nextStages.set(transition, this.memory)
     const { state, learning_steps } = nextStages.get(transition)!
-    const { stability, difficulty } = scheduler.next_state(before, this.#days, grade)
+    const { stability, difficulty } = scheduler.model.step({
+      memoryState: before,
+      elapsedDays: this.#days,
+      rating: grade,
+    })
     const reps = (before?.reps ?? 0) + 1
     const lapses = (before?.lapses ?? 0) + Number(before?.state === State.Review && grade === 1)
     return { stability, difficulty, state, learning_steps, reps, lapses }
@@ -142,7 +147,7 @@ function applyReview(
   grade: ReviewGrade,
   days = Math.max(0, countStudyDays((memory?.last_review ?? at).getTime(), at.getTime())),
 ): Memory {
-  const card = memory ?? createEmptyCard<Memory>(at)
+  const card = memory ?? createEmptyCard(at)
   // The library counts the elapsed days by UTC date, so it gets whole study days.
   const previous = card.last_review && { last_review: new Date(at.getTime() - days * dayMs) }
   const next = scheduler.next({ ...card, ...previous }, at, grade as Rating).card

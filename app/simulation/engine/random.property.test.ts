@@ -2,7 +2,7 @@
  * Checks that draws follow their distributions for any seed and stream. A correct generator exceeds
  * each bound about once in a million runs, and the fixed seeds make the tests deterministic.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SeededRandom } from './random.ts'
 
@@ -29,8 +29,8 @@ const drawMany = <T>(draw: () => T): T[] => Array.from({ length: draws }, draw)
 /** The statistic K exceeds this bound once in a million runs, because 2 exp(−2 K²) = 10⁻⁶. */
 const ksBound = 2.7
 
-test('draws float() uniformly between 0 and 1', () => {
-  fc.assert(
+test('draws float() uniformly between 0 and 1', async () => {
+  await fc.assert(
     fc.property(seedAndStream, ([seed, stream]) => {
       const random = new SeededRandom(seed, stream)
       const values = drawMany(() => random.float())
@@ -41,8 +41,8 @@ test('draws float() uniformly between 0 and 1', () => {
   )
 })
 
-test('draws exponential() from the distribution 1 − exp(−x)', () => {
-  fc.assert(
+test('draws exponential() from the distribution 1 − exp(−x)', async () => {
+  await fc.assert(
     fc.property(seedAndStream, ([seed, stream]) => {
       const random = new SeededRandom(seed, stream)
       expect(
@@ -56,8 +56,8 @@ test('draws exponential() from the distribution 1 − exp(−x)', () => {
   )
 })
 
-test('draws below(n) uniformly (chi-square test)', () => {
-  fc.assert(
+test('draws below(n) uniformly (chi-square test)', async () => {
+  await fc.assert(
     fc.property(seedAndStream, fc.integer({ min: 2, max: 40 }), ([seed, stream], limit) => {
       const random = new SeededRandom(seed, stream)
       const counts = new Array<number>(limit).fill(0)
@@ -74,8 +74,8 @@ test('draws below(n) uniformly (chi-square test)', () => {
   )
 })
 
-test('returns true from chance(p) with probability p, never for 0, and always for 1', () => {
-  fc.assert(
+test('returns true from chance(p) with probability p, never for 0, and always for 1', async () => {
+  await fc.assert(
     fc.property(seedAndStream, fc.double({ min: 0, max: 1, noNaN: true }), ([seed, stream], p) => {
       const random = new SeededRandom(seed, stream)
       const hits = drawMany(() => random.chance(p)).filter(Boolean).length
@@ -88,8 +88,8 @@ test('returns true from chance(p) with probability p, never for 0, and always fo
   )
 })
 
-test('produces uncorrelated values for adjacent seeds and streams', () => {
-  fc.assert(
+test('produces uncorrelated values for adjacent seeds and streams', async () => {
+  await fc.assert(
     fc.property(
       seedAndStream,
       fc.constantFrom([0, 1], [1, 0], [1, 1]),

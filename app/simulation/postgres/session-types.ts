@@ -79,13 +79,7 @@ export class DbTransaction {
  * - `connect`: a `pg` client opens its session.
  */
 export type DatabaseJobKind =
-  | 'none'
-  | 'begin'
-  | 'commit'
-  | 'rollback'
-  | 'gone'
-  | 'migrate'
-  | 'connect'
+  'none' | 'begin' | 'commit' | 'rollback' | 'gone' | 'migrate' | 'connect'
 
 /** One request to a database. The engine creates it and adds fields for its own use. */
 export interface DatabaseJob {

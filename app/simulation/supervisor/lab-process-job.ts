@@ -23,10 +23,7 @@ import { JobWatchdog, type LabProcessJobKind } from './watchdog.ts'
 
 /** The report that ends a job. */
 export type FinalJobReport =
-  | RunDoneReport
-  | SweepDoneReport
-  | GradingDoneReport
-  | LabDescribedReport
+  RunDoneReport | SweepDoneReport | GradingDoneReport | LabDescribedReport
 
 export const isFinalJobReport = (report: LabProcessReport): report is FinalJobReport =>
   /^(done|sweep-done|judged|described)$/.test(report.type)

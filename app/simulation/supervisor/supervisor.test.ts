@@ -405,7 +405,7 @@ describe('ending failed jobs', () => {
     const job = supervisor.run({ ...spec, limits: { cpuMs: 3_000 } })
     let events = 0
     const go = (forMs: number, share: number) => {
-      for (const untilMs = clock.now() + forMs; clock.now() < untilMs; ) {
+      for (const untilMs = clock.now() + forMs; clock.now() < untilMs;) {
         const cpuMs = clock.now() * share
         clock.pass(50)
         processes[0]!.report({ ...alive(job.id, ++events), cpuMs } as LabProcessReport)

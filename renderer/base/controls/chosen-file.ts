@@ -33,7 +33,7 @@ export function wrapBrowserFile(file: File): ChosenFile {
 
 export async function readWholeFile(file: ChosenFile): Promise<Uint8Array> {
   const bytes = new Uint8Array(file.sizeBytes)
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const chunk = await file.readChunk(offset)
     bytes.set(chunk, offset)
     offset += chunk.length

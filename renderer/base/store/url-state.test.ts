@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   formatLabUrlHash,
@@ -20,9 +20,9 @@ test('encodes the lab, variant, scenario, seed, and event in the hash', () => {
   expect(parseLabUrlHash(hash)).toEqual(address)
 })
 
-test('parses every hash that it formats', () => {
+test('parses every hash that it formats', async () => {
   const id = fc.stringMatching(/^[a-z0-9][a-z0-9-]{0,20}$/)
-  fc.assert(
+  await fc.assert(
     fc.property(id, id, fc.string({ minLength: 1 }), fc.nat(), (lab, variant, scenario, seed) => {
       const address = { lab, variant, scenario, seed }
       expect(parseLabUrlHash(formatLabUrlHash(address))).toEqual(address)

@@ -63,7 +63,7 @@ export async function exportUserData(): Promise<void> {
     await saveTypedText()
     const { sizeBytes, omitted, credentials = [] } = await getRpcClient().startExport({})
     const chunks: Blob[] = []
-    for (let offset = 0; offset < sizeBytes; ) {
+    for (let offset = 0; offset < sizeBytes;) {
       const { bytes } = await getRpcClient().readExport({ offset })
       chunks.push(new Blob([bytes as Uint8Array<ArrayBuffer>]))
       offset += bytes.length

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { FigureRun } from './frame.ts'
@@ -42,7 +42,7 @@ function play(figure: PlayedFigure): Map<string, number> {
   }
 }
 
-test('each caption that is replaced can be read at 240 words per minute', () => {
+test('each caption that is replaced can be read at 240 words per minute', async () => {
   const caption = fc.record({
     event: fc.oneof(fc.nat(400), fc.integer({ min: 200, max: 206 })),
     words: fc.integer({ min: 1, max: 20 }),
@@ -56,7 +56,7 @@ test('each caption that is replaced can be read at 240 words per minute', () => 
     for (const { text, words } of captions.slice(0, -1))
       expect(durations.get(text)).toBeGreaterThanOrEqual(250 * words)
   })
-  fc.assert(property, { seed: 1, numRuns: 15 })
+  await fc.assert(property, { seed: 1, numRuns: 15 })
 })
 
 test('a computed caption gets its reading time, but a counter does not delay playback', () => {

@@ -15,8 +15,7 @@ type LessonTabId = 'lesson' | 'cards' | 'own' | 'sources'
  * text.
  */
 export type LessonScrollTarget =
-  | { readonly selector: string; readonly focus?: boolean }
-  | { readonly text: string }
+  { readonly selector: string; readonly focus?: boolean } | { readonly text: string }
 
 /** The open tab and its scroll target. Setting a new target object repeats the scroll. */
 export const lessonNavigationStore = createStore<{

@@ -26,8 +26,7 @@ export type MapFaultNode =
   | { readonly kind: 'broker'; readonly queue?: string }
 
 export type MapFaultTarget =
-  | MapFaultNode
-  | { readonly kind: 'link'; readonly from: MapFaultNode; readonly to: MapFaultNode }
+  MapFaultNode | { readonly kind: 'link'; readonly from: MapFaultNode; readonly to: MapFaultNode }
 
 export interface MapFaultOption {
   readonly group: 'recovery' | 'process' | 'network' | 'message'

@@ -18,7 +18,7 @@ export async function openUsableLab(supervisor: Supervisor, shipped: LabFiles): 
   const omitted: string[] = []
   let lab = shipped
   // A description names only its first error, so it is repeated without each invalid file.
-  for (let { error } = await supervisor.describe(lab); error !== null; ) {
+  for (let { error } = await supervisor.describe(lab); error !== null;) {
     const file = (error.file ?? '').replace(`${lab.id}/`, '')
     problems.push(error.message.includes(file) ? error.message : `${file}: ${error.message}`)
     if (!/^exercises(\.ts$|\/)/.test(file) || omitted.includes(file) || findSystemOfFile(file))

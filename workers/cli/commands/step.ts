@@ -122,7 +122,7 @@ async function listJsonSteps(
   line: number | undefined,
 ): Promise<object[] | string> {
   const variablesByStep = new Map<number, Record<string, string>>()
-  for (let missing = executions.map((parts) => parts.at(-1)!); missing.length > 0; ) {
+  for (let missing = executions.map((parts) => parts.at(-1)!); missing.length > 0;) {
     const answer = await ask({ kind: 'variables', steps: missing, isTextOnly: true })
     if (answer.kind === 'refused') return answer.message
     if (answer.kind !== 'variables' || answer.steps.length === 0) break

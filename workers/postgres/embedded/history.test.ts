@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Tests the row history, and that enabling it has no other observable effect. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
@@ -236,10 +236,10 @@ test('continues recording after a session reset', () => {
   }
 })
 
-test('preserves arbitrary cell contents', () => {
+test('preserves arbitrary cell contents', async () => {
   const text = fc.option(fc.string({ unit: fc.constantFrom(...'ab"\\,() \n\t{}é日\'') }))
   let id = 100
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.array(text, { maxLength: 4 }), (name, tags) => {
       withHistory.query(orderSession, 'insert into items (id, name, tags) values ($1, $2, $3)', [
         ++id,
@@ -302,7 +302,7 @@ function recordResponses(scheduler: TestDatabaseScheduler, seed: number) {
   const { send } = port
   port.send = (processId, length) => {
     const reply = send.call(port, processId, length)
-    for (let at = 0; at < reply.length; ) {
+    for (let at = 0; at < reply.length;) {
       const end = at + 1 + port.responseBuffer.readInt32BE(at + 1)
       const response = port.responseBuffer.toString('latin1', at, end)
       // A plan lists the triggers that ran, and the actor removes those lines.

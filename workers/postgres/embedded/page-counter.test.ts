@@ -1,6 +1,6 @@
 // @module-tag slow
 /** Tests the cost of statements by the number of pages that they access. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import {
@@ -211,7 +211,7 @@ const mixedSteps = [
   ['create unlogged table y (n int)', 'create view z as table y', 'drop table y cascade'],
 ]
 
-test('agrees with a query of the statistics across schema changes and rollbacks', () => {
+test('agrees with a query of the statistics across schema changes and rollbacks', async () => {
   const scheduler = startRun(true)
   const queryCounters = (options = {}) => {
     const job = scheduler.send(scheduler.nowUs() / 1000, order, countersSql, [], options)
@@ -221,7 +221,7 @@ test('agrees with a query of the statistics across schema changes and rollbacks'
   scheduler.query(order, 'create table t (id serial primary key, k int, v text)')
   const orders = fc.shuffledSubarray(mixedSteps, { minLength: mixedSteps.length })
   let before = queryCounters()
-  for (const steps of fc.sample(orders, { numRuns: 2, seed: 1 }).flat()) {
+  for (const steps of (await fc.sample(orders, { numRuns: 2, seed: 1 })).flat()) {
     const transaction = steps[0] === 'begin' ? new DbTransaction(order, 1) : undefined
     for (const [i, sql] of [...steps, read].entries()) {
       const control = /^(begin|commit|rollback)$/.test(sql) ? (sql as DatabaseJobKind) : 'none'

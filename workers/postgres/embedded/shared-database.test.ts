@@ -3,7 +3,7 @@
  * Two services share one database. Each has its own schema and role, and never runs a statement as
  * the other.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
@@ -83,7 +83,7 @@ test('uses the correct role after any kind of failure', () => {
   }
 })
 
-test('isolates services under any mix of failures, transactions, and settings', () => {
+test('isolates services under any mix of failures, transactions, and settings', async () => {
   const statement = fc.constantFrom(
     whoami,
     'select 1/0',
@@ -106,7 +106,7 @@ test('isolates services under any mix of failures, transactions, and settings', 
     ending: fc.constantFrom('none', 'commit', 'rollback', 'crash'),
     statements: fc.array(statement, { minLength: 1, maxLength: 4 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 2, maxLength: 8 }), (steps) => {
       scheduler.restart(state)
       for (const [i, { isOrder, ending, statements }] of steps.entries()) {

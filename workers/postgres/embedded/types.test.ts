@@ -1,5 +1,5 @@
 /** Tests the round trip of values through PostgreSQL. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -94,8 +94,8 @@ test.each([
   expect(roundTrip(type, value)).toMatch(new RegExp(`^${code}`))
 })
 
-test('round-trips any string and any 64-bit integer', () => {
-  fc.assert(
+test('round-trips any string and any 64-bit integer', async () => {
+  await fc.assert(
     fc.property(
       fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0')),
       fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

@@ -21,7 +21,7 @@ export function createRedisTransport({
     const reader = new RespReader()
     return net
       .connect({ path })
-      .on('data', (chunk) => onFrames(id, reader.read(chunk)))
+      .on('data', (chunk: Buffer) => onFrames(id, reader.read(chunk)))
       .on('error', () => {})
       .on('close', () => {
         sockets.delete(id)

@@ -46,7 +46,7 @@ export class AppendLog {
   readNewLines(): string[] {
     if (this.#isClosed) return []
     let text = this.#partialLine
-    for (let length = this.#buffer.length; length === this.#buffer.length; ) {
+    for (let length = this.#buffer.length; length === this.#buffer.length;) {
       length = readSync(this.descriptor, this.#buffer, 0, this.#buffer.length, this.#position)
       this.#position += length
       text += this.#buffer.toString('latin1', 0, length)

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 
 export const loopbackHost = '127.0.0.1'
 
-const agent = new http.Agent({ keepAlive: true, noDelay: true })
+const agent = new http.Agent({ keepAlive: true })
 
 export interface LoopbackServer {
   readonly port: number

@@ -70,7 +70,7 @@ export class ExecutingLineIndex {
     if (located === 0) return null
     const { service } = trace.lane(lane)
     const crash = this.#crashes[lane]?.lastUpTo(row) ?? 0
-    const sourceRow = crash > located ? crash : located
+    const sourceRow = Math.max(crash, located)
     // A crash that is bound to a call has a line, but a timed crash does not.
     const lineRow = trace.line(sourceRow) === 0 ? located : sourceRow
     return {

@@ -2,7 +2,7 @@
  * Applies random sequences of operations to the broker core and compares it with a ledger that
  * tracks every copy of every message.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BrokerCore } from './broker-core.ts'
 import { deadLetterQueueSuffix } from './consumer-dispatch.ts'
@@ -183,10 +183,10 @@ class Ledger {
   }
 }
 
-test('never loses, invents, or redelivers an acknowledged message in any order of operations', () => {
+test('never loses, invents, or redelivers an acknowledged message in any order of operations', async () => {
   let deliveries = 0
   let deadLettered = 0
-  fc.assert(
+  await fc.assert(
     fc.property(histories, (operations) => {
       const ledger = new Ledger()
       for (const operation of operations) {
@@ -203,8 +203,8 @@ test('never loses, invents, or redelivers an acknowledged message in any order o
   expect(deadLettered).toBeGreaterThan(100)
 })
 
-test('preserves message order with one consumer at a time, even when consumers crash', () => {
-  fc.assert(
+test('preserves message order with one consumer at a time, even when consumers crash', async () => {
+  await fc.assert(
     fc.property(histories, (operations) => {
       const ledger = new Ledger()
       const first = new Map<number, number>()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { assignPartitions, murmur2, selectPartitionForKey } from './partitioner.ts'
 
@@ -23,9 +23,9 @@ test('gives a new member a fair share without moving other partitions', () => {
   expect(assignPartitions(['a', 'b'], [])).toEqual([null, null])
 })
 
-test('keeps the assignment balanced as members join and leave', () => {
+test('keeps the assignment balanced as members join and leave', async () => {
   const groups = fc.array(fc.uniqueArray(fc.integer({ min: 0, max: 9 })), { maxLength: 8 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), groups, (partitions, steps) => {
       let owners: (number | null)[] = Array.from({ length: partitions }, () => null)
       for (const members of steps) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Histogram } from './histogram.ts'
 
@@ -6,12 +6,12 @@ import { Histogram } from './histogram.ts'
 const exactQuantile = (sorted: readonly number[], p: number) =>
   sorted[Math.max(1, Math.ceil(sorted.length * p)) - 1]!
 
-test('reports every quantile within 0.8% at any magnitude', () => {
+test('reports every quantile within 0.8% at any magnitude', async () => {
   // Drawing the exponent covers values from a microsecond to years.
   const size = fc
     .tuple(fc.double({ min: 0, max: 50, noNaN: true }), fc.nat(1))
     .map(([exponent]) => Math.floor(2 ** exponent))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(size, { minLength: 1, maxLength: 200 }), (samples) => {
       const histogram = new Histogram()
       for (const sample of samples) histogram.record(sample)

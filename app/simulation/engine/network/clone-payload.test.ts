@@ -1,8 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { clonePayload } from './clone-payload.ts'
 
-test('returns an equal copy that shares no objects with the original', () => {
+test('returns an equal copy that shares no objects with the original', async () => {
   const leaf = fc.oneof(
     fc.string(),
     fc.double(),
@@ -20,7 +20,7 @@ test('returns an equal copy that shares no objects with the original', () => {
       fc.dictionary(fc.string(), tie('tree'), { maxKeys: 4, noNullPrototype: true }),
     ),
   }))
-  fc.assert(
+  await fc.assert(
     fc.property(tree, (value) => {
       const before = structuredClone(value)
       const copied = clonePayload(value)

@@ -1,5 +1,5 @@
 /** Checks the invariants of the link model for random links and traffic. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { LinkSpec } from '../../../model/sdk/orrery.d.ts'
 import { SeededRandom } from '../random.ts'
@@ -61,8 +61,8 @@ function getLatencyBounds(latency: LinkSpec['latencyMs']): [number, number] {
   return [latency[0] * 1000, latency[1] * 1000]
 }
 
-test('delivers every message in order and within the latency bounds by default', () => {
-  fc.assert(
+test('delivers every message in order and within the latency bounds by default', async () => {
+  await fc.assert(
     fc.property(latencies, seeds, traffic, (latencyMs, seed, sends) => {
       const [low, high] = getLatencyBounds(latencyMs)
       let last = 0
@@ -80,9 +80,9 @@ test('delivers every message in order and within the latency bounds by default',
   )
 })
 
-test('loses and duplicates messages at the configured rates', () => {
+test('loses and duplicates messages at the configured rates', async () => {
   const share = fc.double({ min: 0, max: 1, noNaN: true })
-  fc.assert(
+  await fc.assert(
     fc.property(share, share, seeds, (loss, duplication, seed) => {
       const n = 3_000
       const sends = Array.from({ length: n }, () => [100, 10] as const)
@@ -101,8 +101,8 @@ test('loses and duplicates messages at the configured rates', () => {
   )
 })
 
-test('never exceeds the bandwidth and does not accumulate credit while idle', () => {
-  fc.assert(
+test('never exceeds the bandwidth and does not accumulate credit while idle', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1_000, max: 1e7 }), seeds, traffic, (bandwidth, seed, sends) => {
       let busyUntil = 0
       for (const { at, bytes, arrival } of sendAll({ bandwidth }, seed, sends)) {
@@ -115,8 +115,8 @@ test('never exceeds the bandwidth and does not accumulate credit while idle', ()
   )
 })
 
-test('preserves order when messages of different sizes queue for bandwidth', () => {
-  fc.assert(
+test('preserves order when messages of different sizes queue for bandwidth', async () => {
+  await fc.assert(
     fc.property(latencies, seeds, traffic, (latencyMs, seed, sends) => {
       const arrivals = sendAll({ latencyMs, bandwidth: 1e6 }, seed, sends).map(
         (message) => message.arrival,
@@ -127,9 +127,9 @@ test('preserves order when messages of different sizes queue for bandwidth', () 
   )
 })
 
-test('applies a fault to the nth message only', () => {
+test('applies a fault to the nth message only', async () => {
   const kinds = fc.constantFrom('drop', 'duplicate', 'delay')
-  fc.assert(
+  await fc.assert(
     fc.property(
       kinds,
       fc.integer({ min: 1, max: 100 }),

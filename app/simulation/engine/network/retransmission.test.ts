@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SeededRandom } from '../random.ts'
 import { NetworkLink } from './link.ts'
@@ -67,12 +67,12 @@ test('breaks the connection after the fourth retransmission when every message i
   ])
 })
 
-test('delivers messages in order and outside partitions for any set of partitions', () => {
+test('delivers messages in order and outside partitions for any set of partitions', async () => {
   const ms = fc.nat(4_000)
   const cut = fc.tuple(ms, fc.nat(2_500)).map(([from, durationMs]): NetworkPartitionInterval => {
     return { from: from * 1000, until: (from + durationMs) * 1000 }
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(cut, { maxLength: 4 }), fc.array(ms, { maxLength: 40 }), (raw, times) => {
       const cuts = mergeNetworkPartitions(raw)
       const sends = times.toSorted((a, b) => a - b)

@@ -24,13 +24,7 @@ export interface NetworkPartitionInterval {
  * - `awaited`: a connection that opens as soon as there is no partition.
  */
 export type NetworkConnectionMode =
-  | 'own'
-  | 'open'
-  | 'ordered'
-  | 'http'
-  | 'persistent'
-  | 'socket'
-  | 'awaited'
+  'own' | 'open' | 'ordered' | 'http' | 'persistent' | 'socket' | 'awaited'
 
 /** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
 export interface NetworkSendOutcome {

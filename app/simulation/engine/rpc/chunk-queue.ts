@@ -16,7 +16,7 @@ export class ChunkQueue {
   /** Returns a copy, so that two instances never share memory. */
   take(maxBytes: number): Uint8Array {
     const chunk = new Uint8Array(Math.min(maxBytes, this.bytes))
-    for (let filled = 0; filled < chunk.length; ) {
+    for (let filled = 0; filled < chunk.length;) {
       const part = this.#parts.at(0)
       const length = Math.min(part.length - this.#offset, chunk.length - filled)
       chunk.set(part.subarray(this.#offset, this.#offset + length), filled)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Deque } from './deque.ts'
 import type { OperationWithDeadline } from './scheduled-event.ts'
@@ -9,8 +9,8 @@ const steps = fc.array(fc.option(fc.integer({ min: 0, max: 20 }), { nil: null, f
   maxLength: 300,
 })
 
-test('orders events by time and then by insertion order', () => {
-  fc.assert(
+test('orders events by time and then by insertion order', async () => {
+  await fc.assert(
     fc.property(steps, (script) => {
       const scheduler = new EventScheduler()
       const model: { time: number; order: number }[] = []
@@ -38,7 +38,7 @@ test('orders events by time and then by insertion order', () => {
   )
 })
 
-test('runs a deadline like any other event unless it is canceled', () => {
+test('runs a deadline like any other event unless it is canceled', async () => {
   // There are more durations than deadline queues. A duration of 0 is due immediately.
   const action = fc.oneof(
     fc.record({ add: fc.integer({ min: 0, max: 20 }) }),
@@ -46,7 +46,7 @@ test('runs a deadline like any other event unless it is canceled', () => {
     fc.record({ meet: fc.nat() }),
     fc.constant({ take: true }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 300 }), (script) => {
       const scheduler = new EventScheduler()
       const model: { time: number; order: number }[] = []
@@ -85,9 +85,9 @@ test('runs a deadline like any other event unless it is canceled', () => {
   )
 })
 
-test('keeps the order among hundreds of events with shared, distinct, and very long delays', () => {
+test('keeps the order among hundreds of events with shared, distinct, and very long delays', async () => {
   const delay = fc.oneof(fc.constantFrom(0, 5, 500, 500, 500), fc.nat(2_000), fc.constant(1e9))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(delay, { minLength: 400, maxLength: 600 }), (delays) => {
       const scheduler = new EventScheduler()
       const added: (readonly [time: number, order: number])[] = []
@@ -121,9 +121,9 @@ test('clears the references of a freed event and reuses it', () => {
   expect(scheduler.take()).toBe(event)
 })
 
-test('implements a deque that behaves like an array with push and shift', () => {
+test('implements a deque that behaves like an array with push and shift', async () => {
   const action = fc.oneof(fc.record({ push: fc.integer() }), fc.constant({ shift: true }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 200 }), (script) => {
       const deque = new Deque<number>()
       const model: number[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatMeasurement } from '../../../model/trace/text/format-measurement.ts'
 import { evidence } from './check-evidence.ts'
@@ -15,8 +15,8 @@ test('a small count has its events but no curve', () => {
   })
 })
 
-test('the curves of a count and a share end at their value', () => {
-  fc.assert(
+test('the curves of a count and a share end at their value', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 9, max: 2_000 }), (length) => {
       const items = createItems(length).reverse()
       const count = evidence.count('Calls', items, { atMost: 0 })
@@ -51,8 +51,8 @@ test('explains a percentile that is given in percent', () => {
   expect(() => evidence.latency('Latency', [], { statistic: 95 })).toThrow('0.95 for P95')
 })
 
-test('a value never looks equal to a different limit', () => {
-  fc.assert(
+test('a value never looks equal to a different limit', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 100_000 }),
       fc.integer({ min: 0, max: 9 }),

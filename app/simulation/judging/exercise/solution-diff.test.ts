@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { diffExerciseEdits, diffTexts } from './solution-diff.ts'
 
@@ -13,10 +13,10 @@ function applyHunks(before: string, hunks: ReturnType<typeof diffTexts>): string
 }
 
 // The consent view relies on this property: a change that the diff omits would run unreviewed.
-test('the hunks contain every change, including whitespace and line endings', () => {
+test('the hunks contain every change, including whitespace and line endings', async () => {
   const piece = fc.constantFrom('a', 'b\n', '\n', '\r\n', '\r', '\u2028', ' ', '\\', '+', '-')
   const text = fc.array(piece, { maxLength: 20, size: 'max' }).map((pieces) => pieces.join(''))
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, text, text, (start, removed, added, end) => {
       const [before, after] = [start + removed + end, start + added + end]
       expect(applyHunks(before, diffTexts(before, after))).toBe(after)

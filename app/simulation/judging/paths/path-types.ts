@@ -55,8 +55,7 @@ export interface UneditedReads {
 
 /** The request to record the reads of an edited run or of the unedited one. */
 export type ReadRequest =
-  | { readonly edit: EditedNames }
-  | { readonly hiddenPaths: readonly string[] }
+  { readonly edit: EditedNames } | { readonly hiddenPaths: readonly string[] }
 
 export interface RecordedReads {
   /** Present only if a read is doubtful, so that the unedited code has to run. */

@@ -44,7 +44,7 @@ export async function shrinkSchedule(
   const testFaults = (faults: readonly Fault[]) => testCandidate({ seed, faults })
   let faults = await ddmin(start.faults, testFaults)
   // A simplified fault may make another fault unnecessary, so the two steps are repeated.
-  for (let size = 0; faults.length !== size; ) {
+  for (let size = 0; faults.length !== size;) {
     size = faults.length
     faults = await ddmin(await simplifyFaults(faults, testFaults), testFaults)
   }
@@ -88,7 +88,7 @@ async function simplifyFaults(
   fails: (list: readonly Fault[]) => Promise<boolean>,
 ): Promise<readonly Fault[]> {
   let list = [...faults]
-  for (let at = 0; at < list.length; ) {
+  for (let at = 0; at < list.length;) {
     let better: Fault[] | null = null
     for (const simpler of listSimplerFaults(list[at]!)) {
       const tried = list.map((fault, i) => (i === at ? simpler : fault))

@@ -29,8 +29,7 @@ export interface HostFunctions {
   nextTick(task: () => void): void
 }
 export type KeyDerivation =
-  | { readonly iterations: number; readonly digest: string }
-  | { readonly scrypt: object }
+  { readonly iterations: number; readonly digest: string } | { readonly scrypt: object }
 export interface HostTextDecoderOptions {
   readonly fatal?: boolean
   readonly ignoreBOM?: boolean

@@ -21,7 +21,6 @@ import { readVirtualClockUs } from './clock.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { removeUnlistedBuiltins } from './language-allowlist.ts'
 import { installFixedLocale } from './locale.ts'
-import { installPolyfills } from './polyfills.ts'
 import { installPortableBuiltins } from './portable-builtins.ts'
 import { installStackTraceFormatter } from './stack-traces.ts'
 import { installWebGlobals } from './web-globals.ts'
@@ -161,7 +160,6 @@ export function installDeterministicGlobals(
 ): void {
   const realm = globalThis as unknown as Record<string, unknown>
   hostFunctions = platform
-  installPolyfills(realm)
   installPortableBuiltins()
   installFixedLocale()
   removeUnlistedBuiltins(realm)

@@ -5,17 +5,16 @@
  */
 
 /**
- * The allowed members of each object. A `?` suffix marks a member that only some Node.js versions
- * have. All other members are always available, some through `polyfills.ts`. An `@@` prefix denotes
- * a well-known symbol.
+ * The allowed members of each object. A `?` suffix marks a member that some builds of
+ * Electron lack. An `@@` prefix denotes a well-known symbol.
  */
 const allowlist: Readonly<Record<string, string>> = {
   '': `
-    AggregateError Array ArrayBuffer AsyncDisposableStack? BigInt BigInt64Array BigUint64Array
-    Boolean DataView Date DisposableStack? Error EvalError Float16Array? Float32Array
+    AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array BigUint64Array
+    Boolean DataView Date DisposableStack Error EvalError Float16Array Float32Array
     Float64Array Function Infinity Int16Array Int32Array Int8Array Iterator JSON Map Math NaN
     Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String
-    SuppressedError? Symbol SyntaxError TypeError URIError Uint16Array Uint32Array Uint8Array
+    SuppressedError Symbol SyntaxError TypeError URIError Uint16Array Uint32Array Uint8Array
     Uint8ClampedArray WeakMap WeakSet decodeURI decodeURIComponent encodeURI
     encodeURIComponent escape globalThis isFinite isNaN parseFloat parseInt undefined unescape
   `,
@@ -28,18 +27,18 @@ const allowlist: Readonly<Record<string, string>> = {
   `,
   ArrayBuffer: '@@species isView',
   'ArrayBuffer.prototype': `
-    byteLength detached? maxByteLength resizable resize slice transfer? transferToFixedLength?
+    byteLength detached maxByteLength resizable resize slice transfer transferToFixedLength
   `,
   'AsyncDisposableStack.prototype': `
-    @@asyncDispose? adopt? defer? disposeAsync? disposed? move? use?
+    @@asyncDispose adopt defer disposeAsync disposed move use
   `,
   BigInt: 'asIntN asUintN',
   'BigInt.prototype': 'toLocaleString toString valueOf',
   'Boolean.prototype': 'toString valueOf',
   'DataView.prototype': `
-    buffer byteLength byteOffset getBigInt64 getBigUint64 getFloat16? getFloat32 getFloat64
+    buffer byteLength byteOffset getBigInt64 getBigUint64 getFloat16 getFloat32 getFloat64
     getInt16 getInt32 getInt8 getUint16 getUint32 getUint8 setBigInt64 setBigUint64
-    setFloat16? setFloat32 setFloat64 setInt16 setInt32 setInt8 setUint16 setUint32 setUint8
+    setFloat16 setFloat32 setFloat64 setInt16 setInt32 setInt8 setUint16 setUint32 setUint8
   `,
   Date: 'UTC now parse',
   'Date.prototype': `
@@ -51,15 +50,15 @@ const allowlist: Readonly<Record<string, string>> = {
     toDateString toGMTString toISOString toJSON toLocaleDateString toLocaleString
     toLocaleTimeString toString toTimeString toUTCString valueOf
   `,
-  'DisposableStack.prototype': '@@dispose? adopt? defer? dispose? disposed? move? use?',
+  'DisposableStack.prototype': '@@dispose adopt defer dispose disposed move use',
   Error: 'captureStackTrace isError stackTraceLimit',
   'Error.prototype': 'toString',
   'Function.prototype': '@@hasInstance apply bind call toString',
   Iterator: 'concat? from',
   'Iterator.prototype': `
-    @@dispose? @@iterator drop every filter find flatMap forEach map reduce some take toArray
+    @@dispose @@iterator drop every filter find flatMap forEach map reduce some take toArray
   `,
-  JSON: 'isRawJSON? parse rawJSON? stringify',
+  JSON: 'isRawJSON parse rawJSON stringify',
   Map: '@@species groupBy',
   'Map.prototype': `
     @@iterator clear delete entries forEach get getOrInsert? getOrInsertComputed? has keys set
@@ -67,7 +66,7 @@ const allowlist: Readonly<Record<string, string>> = {
   `,
   Math: `
     E LN10 LN2 LOG10E LOG2E PI SQRT1_2 SQRT2 abs acos acosh asin asinh atan atan2 atanh cbrt
-    ceil clz32 cos cosh exp expm1 f16round? floor fround hypot imul log log10 log1p log2 max
+    ceil clz32 cos cosh exp expm1 f16round floor fround hypot imul log log10 log1p log2 max
     min pow random round sign sin sinh sqrt tan tanh trunc
   `,
   Number: `

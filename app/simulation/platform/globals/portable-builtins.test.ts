@@ -27,12 +27,6 @@ test('sorts stably', () => {
     expect(traceSort(portableSorting, seed, false).result).toBe(traceSort([], seed, false).result)
 })
 
-test.runIf(process.versions.node.startsWith('20.'))('makes the comparisons of Node.js 20', () => {
-  for (const seed of seeds)
-    for (const isShuffle of [false, true])
-      expect(traceSort(portableSorting, seed, isShuffle)).toEqual(traceSort([], seed, isShuffle))
-})
-
 test.each(['sort', 'toSorted'] as const)(
   '%s treats holes and mistakes as the built-in does',
   (name) => {

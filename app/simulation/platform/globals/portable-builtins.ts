@@ -3,7 +3,6 @@ import { portableMath } from '../../math/portable-math.ts'
 import { type Comparator, timsort } from './timsort.ts'
 
 const { sort, toSorted } = Array.prototype
-const { parse } = JSON
 
 /**
  * The calls of a comparator are observable: a metered service pays for each one, and they determine
@@ -37,29 +36,21 @@ function sortArray(array: unknown[], compare: Comparator): unknown[] {
   return array
 }
 
-function addLineAndColumn(message: string, text: string): string {
-  return message.replace(/(?<= at position )\d+$/, (position) => {
-    const lines = text.slice(0, Number(position)).split(/\r\n?|\n/)
-    return `${position} (line ${lines.length} column ${lines.at(-1)!.length + 1})`
-  })
-}
-
-/** Node.js 20 omits the line and the column from the message, which services often return. */
-const portableJson: Pick<JSON, 'parse'> = {
-  parse(text, reviver) {
-    try {
-      return parse(text, reviver)
-    } catch (error) {
-      if (error instanceof SyntaxError) {
-        error.message = addLineAndColumn(error.message, String(text))
-      }
-      throw error
-    }
-  },
+/** The built-in takes a different number of microtasks in each version. */
+async function fromAsync(
+  items: Iterable<unknown> | ArrayLike<unknown>,
+  change?: (value: unknown, index: number) => unknown,
+): Promise<unknown[]> {
+  const all: unknown[] = []
+  const isIterable = Symbol.iterator in items || Symbol.asyncIterator in items
+  for await (const item of isIterable ? (items as Iterable<unknown>) : Array.from(items)) {
+    all.push(change === undefined ? item : await change(item, all.length))
+  }
+  return all
 }
 
 export function installPortableBuiltins(): void {
   Object.assign(Math, portableMath)
   Object.assign(Array.prototype, portableSorting)
-  Object.assign(JSON, portableJson)
+  Object.assign(Array, { fromAsync })
 }

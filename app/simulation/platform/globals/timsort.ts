@@ -34,7 +34,7 @@ export function timsort(items: unknown[], compare: Comparator): void {
       bounds.splice(run, 1)
     }
   }
-  for (let end = 0; end < items.length; ) {
+  for (let end = 0; end < items.length;) {
     end = createRun(state, end, Math.min(items.length, end + minRun + roundUp))
     bounds.push(end)
     mergeRuns(false)
@@ -56,7 +56,7 @@ function createRun({ items, compare }: SortState, start: number, minEnd: number)
   for (; end < minEnd; end++) {
     const item = items[end]
     let low = start
-    for (let high = end; low < high; ) {
+    for (let high = end; low < high;) {
       const middle = (low + high) >>> 1
       if (isLess(compare, item, items[middle])) high = middle
       else low = middle + 1
@@ -81,7 +81,7 @@ function gallop(
   let low = 0
   let high = 0
   for (; high < size && isNear(high); high = 2 * high + 1) low = high + 1
-  for (high = Math.min(high, size); low < high; ) {
+  for (high = Math.min(high, size); low < high;) {
     const middle = (low + high - (step > 0 ? 0 : 1)) >>> 1
     if (isNear(middle)) low = middle + 1
     else high = middle
@@ -118,7 +118,7 @@ function merge(state: SortState, start: number, middle: number, end: number): vo
     return longer.size > 0 && shorter.size > 1
   }
   const takeSingly = (): boolean => {
-    for (let winner = left, streak = 0; streak < state.gallopThreshold; ) {
+    for (let winner = left, streak = 0; streak < state.gallopThreshold;) {
       const run = isLess(compare, source[right.at], source[left.at]) ? longer : shorter
       if (!take(run, 1)) return false
       streak = run === winner ? streak + 1 : 1

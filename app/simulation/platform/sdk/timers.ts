@@ -74,14 +74,8 @@ class Timeout {
   [Symbol.toPrimitive](): number {
     return this.#schedule.identify(this)
   }
-  /** A realm of Node.js 20 gets `Symbol.dispose` only after this module has loaded. */
-  static addDispose(): void {
-    const { dispose } = Symbol as unknown as { dispose: symbol }
-    if (dispose in Timeout.prototype) return
-    function value(this: Timeout): void {
-      this.close()
-    }
-    Object.defineProperty(Timeout.prototype, dispose, { value, writable: true, configurable: true })
+  [Symbol.dispose](): void {
+    this.close()
   }
 }
 
@@ -96,7 +90,6 @@ export function createTimerBindings(
   sim: Simulation,
   instance: ServiceInstance,
 ): SdkGroupBindings<'timers'> {
-  Timeout.addDispose()
   const handlesById = new Map<string, Timeout>()
   const idsByHandle = new WeakMap<Timeout, number>()
   /** When the last immediate ran, and in which consecutive turn of the event loop. */

@@ -55,7 +55,7 @@ export function tokenizeSqlStatements(sql: string): string[][] {
 export function listSqlNames(sql: string): string[] {
   const names: string[] = []
   const pattern = /"((?:[^"]|"")+)"|[\w$\u0080-\uffff]+|\./y
-  for (let offset = 0; offset < sql.length; ) {
+  for (let offset = 0; offset < sql.length;) {
     const skipped = skipQuoted(sql, offset)
     pattern.lastIndex = offset
     const [text, quoted] = ((skipped === offset || sql[offset] === '"') && pattern.exec(sql)) || []
@@ -88,7 +88,7 @@ export function splitSqlScript(script: string): ScriptStatement[] {
     if (start >= 0) statements.push({ sql: script.slice(start, end).trimEnd(), offset: start })
     start = -1
   }
-  for (let offset = 0; offset < script.length; ) {
+  for (let offset = 0; offset < script.length;) {
     const character = script[offset]!
     const skipped = skipQuoted(script, offset)
     const isComment = skipped > offset && (character === '-' || character === '/')

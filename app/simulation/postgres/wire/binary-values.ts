@@ -57,7 +57,7 @@ function decodeArray(view: DataView): unknown[] | undefined {
   if (dimensions !== 1) return undefined
   const type = view.getUint32(8)
   const items: unknown[] = []
-  for (let at = 20; at < view.byteLength; ) {
+  for (let at = 20; at < view.byteLength;) {
     const length = view.getInt32(at)
     items.push(length < 0 ? null : decodeBinaryValue(type, slice(view, at + 4, length)))
     at += 4 + Math.max(0, length)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodePgText, getDecoderForOid, parsePgRowText } from './decode-values.ts'
 
@@ -67,7 +67,7 @@ test.each([
   expect(decodeToIso(1184, text)).toBe(expected)
 })
 
-test('parses row text and distinguishes null, empty strings, and special characters', () => {
+test('parses row text and distinguishes null, empty strings, and special characters', async () => {
   expect(parsePgRowText('(1,"a ""b""",,"")')).toEqual(['1', 'a "b"', null, ''])
   expect(parsePgRowText('()')).toEqual([null])
   // Mimics PostgreSQL's record_out, which quotes where necessary and doubles quotes and
@@ -81,7 +81,7 @@ test('parses row text and distinguishes null, empty strings, and special charact
       })
       .join(',')})`
   const cell = fc.option(fc.string({ unit: fc.constantFrom(...'ab"\\,() \n{}é日') }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(cell, { minLength: 1 }), (cells) => {
       expect(parsePgRowText(formatRow(cells))).toEqual(cells)
     }),

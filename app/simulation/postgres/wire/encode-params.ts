@@ -30,8 +30,7 @@ export const isBinaryParam = (param: unknown): param is BinaryParam =>
 export type EncodedSqlParams = readonly (string | AmbiguousJsonParam | BinaryParam | null)[]
 /** The encoded parameters, or the reason they cannot be encoded. */
 export type ParamEncodingResult =
-  | { ok: true; params: EncodedSqlParams }
-  | { ok: false; message: string }
+  { ok: true; params: EncodedSqlParams } | { ok: false; message: string }
 
 const jsonType = 114
 const jsonbType = 3802

@@ -86,8 +86,7 @@ export interface StatementProgress {
 
 /** A message that PostgreSQL adds to a response: a notice, or the new value of a setting. */
 export type AsynchronousMessage =
-  | { readonly notice: DatabaseErrorFields }
-  | { readonly setting: string; readonly value: string }
+  { readonly notice: DatabaseErrorFields } | { readonly setting: string; readonly value: string }
 
 /** Creates the result that a statement in this session fills in, if the session needs one. */
 export function createDriverResult(session: {
@@ -354,7 +353,7 @@ const optionalFields = [
 function readFields(port: PostgresTransport, from: number): Map<string, string> {
   const bytes = port.responseBuffer
   const fields = new Map<string, string>()
-  for (let offset = from; bytes[offset] !== 0; ) {
+  for (let offset = from; bytes[offset] !== 0;) {
     const end = bytes.indexOf(0, offset)
     fields.set(String.fromCharCode(bytes[offset]!), port.text(offset + 1, end))
     offset = end + 1

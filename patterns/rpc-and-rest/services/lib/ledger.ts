@@ -22,7 +22,7 @@ export async function isBooked({ id, from, to, cents }: Transfer): Promise<boole
 // connection. The pages are not one snapshot, so a transfer that
 // is booked meanwhile can be missing.
 export async function* readCredits(account: number, signal: AbortSignal): AsyncGenerator<Credit> {
-  for (let lastId = ''; ; ) {
+  for (let lastId = ''; ;) {
     signal.throwIfAborted()
     const { rows } = await query(
       'select id, cents from transfers where payee = $1 and id > $2 order by id limit $3',

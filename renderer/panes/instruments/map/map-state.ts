@@ -15,15 +15,7 @@ import { getMapEndpointForLane, type LanesByMapNode } from './build-topology.ts'
 import type { MapEndpoint } from './layout/message-path.ts'
 
 export type InstanceState =
-  | 'idle'
-  | 'working'
-  | 'crashed'
-  | 'frozen'
-  | 'slow'
-  | 'absent'
-  | 'starting'
-  | 'draining'
-  | 'gone'
+  'idle' | 'working' | 'crashed' | 'frozen' | 'slow' | 'absent' | 'starting' | 'draining' | 'gone'
 
 /** The state of an instance at one row. */
 export interface InstanceSnapshot {

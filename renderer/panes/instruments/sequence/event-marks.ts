@@ -18,14 +18,7 @@ import { t, type UiMessages } from '../../../base/i18n/translate.ts'
 
 /** `dead` is a filled circle with a cross, and `cross` is an outlined one. */
 export type LifelineGlyph =
-  | 'dead'
-  | 'cross'
-  | 'ring'
-  | 'dot'
-  | 'diamond'
-  | 'triangle'
-  | 'bars'
-  | 'dash'
+  'dead' | 'cross' | 'ring' | 'dot' | 'diamond' | 'triangle' | 'bars' | 'dash'
 
 export interface LifelineMarkStyle {
   readonly glyph: LifelineGlyph

@@ -2,12 +2,7 @@
 
 /** The conditions that apply to a whole instance. */
 export type InstanceFault =
-  | 'crashed'
-  | 'paused'
-  | 'regionUnreachable'
-  | 'unreachable'
-  | 'partitioned'
-  | 'slow'
+  'crashed' | 'paused' | 'regionUnreachable' | 'unreachable' | 'partitioned' | 'slow'
 
 export type HealthCondition =
   /** `count` of the card's `total` instances have the fault. */
