@@ -5,7 +5,7 @@ import { type Suite, suites } from './suites.ts'
 export const usage = `Usage: npm run bench -- [--against COMMIT] [--rounds N] [--write] [SUITE …]
   --against COMMIT  Alternate with a build of this commit, and print the ratios
   --rounds N        Measure each build N times (default: 3)
-  --write           Store the results and update bench/README.md and docs/contribute/benchmarks.md
+  --write           Store the results and update bench/README.md
   SUITE             ${suites.map(({ name }) => name).join(', ')} (default: all)`
 
 /** Maps the names of earlier suites to the most similar present ones. */

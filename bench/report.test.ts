@@ -6,7 +6,7 @@ import { parseOptions } from './options.ts'
 import {
   formatTerminalRow,
   readResults,
-  resultPages,
+  resultPage,
   type SuiteResult,
   updatePage,
 } from './report.ts'
@@ -21,11 +21,9 @@ function createResult(values: number[], wasBusy = false): SuiteResult {
   return { environment: 'two cores', wasBusy, samples: toSamples(values) }
 }
 
-test.each(Object.entries(resultPages))('%s shows the stored results', (file, includes) => {
-  const page = readPage(file)
-  expect(page, 'Run npm run bench -- --write SUITE').toBe(
-    updatePage(page, readResults(root), includes),
-  )
+test('the page shows the stored results', () => {
+  const page = readPage(resultPage)
+  expect(page, 'Run npm run bench -- --write SUITE').toBe(updatePage(page, readResults(root)))
 })
 
 test('divides by the other build round by round', () => {

@@ -1,4 +1,4 @@
-/** Formats results for the terminal and for the manual, and stores them. */
+/** Formats results for the terminal and for their page, and stores them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { median } from './statistics.ts'
@@ -15,33 +15,8 @@ interface OtherBuild {
   readonly samples: readonly Sample[]
 }
 type StoredResults = Readonly<Record<string, SuiteResult>>
-type RowFilter = (suite: string, row: Row) => boolean
 
-/** The rows that the manual shows, as `suite/id`. */
-const headlines = new Set([
-  'start/start-home',
-  'app/open',
-  'app/slider',
-  'reading/note',
-  'editing/later-transactional-outbox',
-  'session/session-memory',
-  'solve/solve-memory',
-  'first-use/first-search',
-  'cards/cards-home',
-  'cards/cards-review',
-  'cards/cards-block',
-  'stepping/step',
-  'grading/grade-app',
-  'challenges/submit-pass',
-  'commands/run',
-])
-
-/** The generated pages, and the rows that each one shows. */
-export const resultPages: Readonly<Record<string, RowFilter>> = {
-  'bench/README.md': () => true,
-  'docs/contribute/benchmarks.md': (suite, { id }) => headlines.has(`${suite}/${id}`),
-}
-
+export const resultPage = 'bench/README.md'
 const resultsFile = 'bench/measurements.json'
 
 /** Formats the median, followed by the range if there are several values. */
@@ -100,23 +75,15 @@ function listConditions(results: StoredResults): string[] {
 }
 
 /** Replaces the text between the page's two comments. */
-export function updatePage(
-  page: string,
-  results: StoredResults,
-  includes: RowFilter = () => true,
-): string {
-  const shown = suites.flatMap(({ name, rows }) =>
-    rows.filter((row) => includes(name, row)).map((row) => ({ name, row })),
-  )
-  const measured = Object.entries(results).filter(([suite]) =>
-    shown.some(({ name }) => name === suite),
-  )
+export function updatePage(page: string, results: StoredResults): string {
   const lines = [
     '| Suite | Benchmark | Result |',
     '|---|---|---|',
-    ...shown.map(({ name, row }) => formatPageRow(name, row, results[name])),
+    ...suites.flatMap(({ name, rows }) =>
+      rows.map((row) => formatPageRow(name, row, results[name])),
+    ),
     '',
-    ...listConditions(Object.fromEntries(measured)),
+    ...listConditions(results),
   ]
   return page.replace(/-->.*?<!--/s, () => `-->\n\n${lines.join('\n').trim()}\n\n<!--`)
 }
@@ -131,8 +98,6 @@ export function storeResult(root: string, suite: string, result: SuiteResult): v
     typeof value === 'number' ? Number(value.toFixed(1)) : value
   const results = { ...readResults(root), [suite]: result }
   writeFileSync(path.join(root, resultsFile), `${JSON.stringify(results, round, 2)}\n`)
-  for (const [file, includes] of Object.entries(resultPages)) {
-    const page = path.join(root, file)
-    writeFileSync(page, updatePage(readFileSync(page, 'utf8'), readResults(root), includes))
-  }
+  const page = path.join(root, resultPage)
+  writeFileSync(page, updatePage(readFileSync(page, 'utf8'), readResults(root)))
 }
