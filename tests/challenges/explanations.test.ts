@@ -289,6 +289,34 @@ test('names the consumer lag that makes a count late', { timeout }, async () => 
   expect(failure.places[0]).toEqual({ type: 'hop', route: 'countClicks', index: 1 })
 })
 
+test('blames a lost cache, not the database that a retry reached', { timeout }, async () => {
+  const changes = { 'system.caches.cache.standby': null }
+  const { verdict, failure } = await judge('file-sync', { stage: 4, changes }, 'zones')
+  expect(listViolations({ ...verdict, failure })[0]!.reason).toMatch(
+    /database is down\. Its last attempt failed with: .* timed out/,
+  )
+  expect(failure.places[0]).toMatchObject({ machine: { kind: 'cache' } })
+  const faults = failure.story.rows.filter(({ kind }) => kind === 'fault')
+  expect(faults.map(({ path }) => path)).toEqual([['cache']])
+})
+
+test('does not blame the consumers for a lost broker', { timeout }, async () => {
+  const changes = { 'system.broker': { zone: 'a' } }
+  const { measurements, failure } = await judge('notifications', { stage: 4, changes }, 'zones')
+  expect(measurements.exhausted).toBeNull()
+  expect(failure.places).toContainEqual({
+    type: 'machine',
+    machine: { kind: 'broker', name: 'broker' },
+  })
+})
+
+test('blames the outbox in which a late message waited', { timeout }, async () => {
+  const changes = { 'routes.fanOut.0.intervalMs': 2000 }
+  const { failure } = await judge('notifications', { stage: 3, changes }, 'campaign')
+  expect(failure.findings).toMatchObject([{ kind: 'publishedAfter' }])
+  expect(failure.places[0]).toEqual({ type: 'hop', route: 'fanOut', index: 0 })
+})
+
 test('blames a repeated credit, not the summary that shows it', { timeout }, async () => {
   const changes = { 'tables.entries.unique': null, 'tables.entries.indexes': [['account']] }
   const { failure } = await judge('bank', { stage: 4, changes }, 'merchant')

@@ -12,7 +12,7 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
   'each-database': 'each primary database crashes in turn',
   'one-database': 'a randomly chosen primary database crashes',
   'database-loss': 'each primary database is lost permanently, and only a standby can take over',
-  'each-effect': `an instance crashes for ${seconds(platform.recoveryMs)} before or after each commit, call, and message that a write causes, and some users do not retry`,
+  'each-effect': `an instance crashes for ${seconds(platform.recoveryMs)} just after each commit, call, and message that a write causes, or while the network delays that step, and some users do not retry`,
   partition: `one instance cannot reach the other machines for ${seconds(platform.partitionMs)}`,
   pause: `one instance pauses for ${seconds(platform.partitionMs)}`,
   'cache-outage': `a shared cache, if there is one, is unreachable for ${seconds(platform.restartMs)}`,

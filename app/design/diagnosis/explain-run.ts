@@ -21,6 +21,8 @@ import {
   observeError,
   observeEviction,
   observeLateMessage,
+  observeLateOutbox,
+  observeLostStore,
   observeMissedPush,
   observeStaleDecision,
   observeWait,
@@ -40,7 +42,13 @@ export interface RunExplanation {
 }
 
 /** Each rule looks for one pattern of events, and the first one that finds it applies. */
-const objectiveRules = [observeBlockedStart, observeError, observeWait, observeStaleDecision]
+const objectiveRules = [
+  observeBlockedStart,
+  observeError,
+  observeWait,
+  observeStaleDecision,
+  observeLostStore,
+]
 const invariantRules = [
   observeMissedPush,
   observeEviction,
@@ -48,6 +56,7 @@ const invariantRules = [
   observePoisonMessage,
   observeRepetition,
   observeLostEffect,
+  observeLateOutbox,
   observeLateMessage,
   observeCopy,
 ]
@@ -70,10 +79,10 @@ export function explainRun(
     .sort((a, b) => a.witness!.event - b.witness!.event)
   if (check === undefined) return { measurements }
   const isObjective = objectiveIds.includes(check.id!)
-  // No response waits for a consumer, so a backlog does not explain a slow request.
+  // No response waits for a consumer, so a backlog does not explain a slow or failed request.
   const isUnrelated =
     exhausted?.resource === 'cache-memory' ||
-    (exhausted?.resource === 'consumers' && check.id === 'latency')
+    (exhausted?.resource === 'consumers' && check.id !== 'audit')
   if (exhausted && !isUnrelated && isObjective) return { measurements }
   const { files } = run.design
   const source = { ownFiles: Object.keys(files), readFile: (file: string) => files[file] }

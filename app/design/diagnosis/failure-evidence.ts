@@ -108,6 +108,13 @@ export const toPlace = ({ step, hop }: RoutePosition): BoardPlace =>
 export const listSiblings = ({ index }: Evidence, { activity }: Step): readonly Step[] =>
   index.byActivity.get(activity)!
 
+/** The same payload can be published to several topics. */
+export const findPublication = (evidence: Evidence, delivery: Step): Step | undefined =>
+  listSiblings(evidence, delivery).find(
+    ({ kind, name, input }) =>
+      kind === 'publish' && name === delivery.name && input === delivery.input,
+  )
+
 export const listVisits = ({ visits }: Evidence, steps: readonly Step[]): Visit[] =>
   visits.filter((visit) => steps.some(({ activity }) => activity === visit.activity))
 

@@ -56,6 +56,7 @@ const finding = z.object({
     'replica',
     'unavailable',
     'cannotStart',
+    'publishedAfter',
     'deliveredAfter',
     'handledFor',
     'slowest',

@@ -13,7 +13,7 @@ import {
   toPlace,
 } from './failure-evidence.ts'
 import { findDeviations } from './find-deviations.ts'
-import { toMachinePlace } from './observe-requests.ts'
+import { listLostStores } from './observe-requests.ts'
 
 const maxDecisions = 4
 
@@ -44,7 +44,7 @@ export function listDecisions(evidence: Evidence, observation: Observation): Boa
   const decisions = all.filter(isChosen).map(simplify)
   if (isConclusive) return removeDuplicates(decisions).slice(0, maxDecisions)
   // Few decisions fit, so those that a passing design shares are omitted first.
-  const lost = listLostMachines(evidence)
+  const lost = listLostStores(evidence).map(({ place }) => place)
   const deviations = findDeviations(evidence, listReached(evidence, steps).map(simplify))
   const candidates = removeDuplicates([...decisions, ...lost, ...deviations])
   const found = places.filter(isChosen).map(simplify)
@@ -63,17 +63,6 @@ const identify = (place: BoardPlace): string => JSON.stringify(place)
 const removeDuplicates = (places: readonly BoardPlace[]): BoardPlace[] => [
   ...new Map(places.map((place) => [identify(place), place])).values(),
 ]
-
-/** Lists the stores that were down at the harm and never returned. */
-function listLostMachines({ run, trace, outages, harmEvent }: Evidence): BoardPlace[] {
-  const names = outages
-    .at(harmEvent)
-    .filter(({ kind, to }) => kind === 'crash' && to > trace.count)
-    .map(({ lane }) => trace.lane(lane).name)
-  return run.design.system.machines
-    .filter(({ name, kind }) => names.includes(name) && /^(database|cache|broker)$/.test(kind))
-    .map(toMachinePlace)
-}
 
 /** Lists every decision that the work on the subject has reached, even if the history omits it. */
 function listReached(evidence: Evidence, shown: readonly Step[]): BoardPlace[] {

@@ -98,9 +98,11 @@ function findExhausted(
   }
   const killed = machines.find(({ name }) => usage.outOfMemory.includes(getServiceOfInstance(name)))
   if (killed) return { machine: killed.name, resource: 'memory' }
+  // The messages of a broker that is down wait for it, not for their consumers.
   const topic = machines.find(
-    ({ name, backlog, servedPerSecond }) =>
+    ({ name, isDown, backlog, servedPerSecond }) =>
       name.startsWith('broker/') &&
+      !isDown &&
       backlog >= Math.max(lagging.messages, lagging.seconds * servedPerSecond),
   )
   return topic ? { machine: topic.name, resource: 'consumers' } : null

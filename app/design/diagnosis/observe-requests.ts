@@ -18,6 +18,7 @@ import { flattenRoutes } from '../whiteboard/resolve-board.ts'
 import {
   type Evidence,
   findPart,
+  findPublication,
   findRoute,
   getCommitTable,
   isRepeatedInsert,
@@ -243,6 +244,30 @@ export const observeError: Rule = (evidence) => {
   }
 }
 
+/** Lists the stores that were down at the harm and never returned, each with its crash. */
+export function listLostStores({ run, trace, outages, harmEvent }: Evidence) {
+  const crashes = outages
+    .at(harmEvent)
+    .filter(({ kind, to }) => kind === 'crash' && to > trace.count)
+  return run.design.system.machines.flatMap((machine) => {
+    const crash = crashes.find(({ lane }) => trace.lane(lane).name === machine.name)
+    const isStore = /^(database|cache|broker)$/.test(machine.kind)
+    return crash && isStore ? { place: toMachinePlace(machine), crash: crash.from } : []
+  })
+}
+
+/** A client that waits for a lost store to return sends nothing, so no step names that store. */
+export const observeLostStore: Rule = (evidence) => {
+  const lost = listLostStores(evidence)
+  if (lost.length === 0) return undefined
+  return {
+    steps: evidence.own.filter(hasFailed).slice(-1),
+    findings: [],
+    places: lost.map(({ place }) => place),
+    crashes: lost.map(({ crash }) => crash),
+  }
+}
+
 /** Finds the longest step of a slow request, and the work that occupied its instance meanwhile. */
 export const observeWait: Rule = (evidence) => {
   const { run, trace, past, locate } = evidence
@@ -295,6 +320,27 @@ export const observeWait: Rule = (evidence) => {
   }
 }
 
+/** The subject spent most of the time until its deadline in an outbox. */
+export const observeLateOutbox: Rule = (evidence) => {
+  const { trace, past, named, harmEvent, deadlineMs, locate } = evidence
+  const steps = past.filter((step) => named[0]?.steps.has(step))
+  const commit = steps.find(({ commits }) => commits.length > 0)
+  const publish = steps.find(({ kind }) => kind === 'publish')
+  const position = publish && locate(publish.event)
+  if (deadlineMs === undefined || !commit || !position) return undefined
+  const hop = evidence.drawn!.board.routes[position.step]?.findIndex(
+    ({ part }) => part === 'outbox',
+  )
+  const waitUs = trace.time(publish.event) - trace.time(commit.endEvent)
+  const restUs = trace.time(harmEvent) - trace.time(publish.event)
+  if (hop === undefined || hop < 0 || waitUs < restUs) return undefined
+  return {
+    steps: [commit, publish],
+    findings: [{ kind: 'publishedAfter', event: publish.event, name: formatDuration(waitUs) }],
+    places: [toPlace({ step: position.step, hop })],
+  }
+}
+
 /** A message of the subject was still queued or being handled at its deadline. */
 export const observeLateMessage: Rule = (evidence) => {
   const {
@@ -311,9 +357,7 @@ export const observeLateMessage: Rule = (evidence) => {
     (step) => step.kind === 'delivery' && named[0]?.steps.has(step) && step.endEvent > harmEvent,
   )
   if (delivery === undefined) return undefined
-  const publish = listSiblings(evidence, delivery).find(
-    ({ kind, input }) => kind === 'publish' && input === delivery.input,
-  )
+  const publish = findPublication(evidence, delivery)
   const position = publish && locate(publish.event)
   const consumer = run.design.system.machines.find(
     ({ name }) => name === trace.lane(delivery.to).name,

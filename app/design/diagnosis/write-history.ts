@@ -9,6 +9,7 @@ import { listStepRows } from '../../analysis/story/step-rows.ts'
 import type { Story, StoryRow } from '../../model/protocol/story-types.ts'
 import {
   type Evidence,
+  findPublication,
   listSiblings,
   type Observation,
   summarizeStatement,
@@ -18,7 +19,7 @@ import {
 function addCallers(evidence: Evidence, step: Step): Step[] {
   const siblings = listSiblings(evidence, step)
   if (step.kind === 'delivery') {
-    const publish = siblings.find(({ kind, input }) => kind === 'publish' && input === step.input)
+    const publish = findPublication(evidence, step)
     // A batch belongs to the request of its first item, which can have another key.
     return evidence.named.some(({ steps }) => steps.has(siblings[0]!))
       ? [siblings[0]!, publish ?? step, step]

@@ -19,6 +19,11 @@ interface Turn {
 type CrashMode = 'abandoned' | 'held' | 'retried'
 
 const holdMs = 150
+const sequels: Readonly<Record<CrashMode, string>> = {
+  abandoned: ', and the user did not retry',
+  held: ', which a slow network had delayed',
+  retried: '',
+}
 /** Background work is expected to start and finish within this time. */
 const backgroundMs = 2500
 /** No turn starts in this time before the ending, which belongs to the last writes. */
@@ -165,7 +170,7 @@ export class ProbeSequence {
     const { recoveryMs: restartAfterMs, faultGapMs } = this.#settings
     const crash = { site: effect.site, holdMs: mode === 'held' ? holdMs : 0, restartAfterMs }
     const moment = mode === 'held' ? 'before it could send' : 'just after it had sent'
-    const sequel = mode === 'abandoned' ? ', and the user did not retry' : ''
+    const sequel = sequels[mode]
     const run: Turn['run'] = async (probe, session, checks) => {
       // The background work of earlier writes must end first, or the crash could hit it instead.
       if (isLate) await sleep(backgroundMs - faultGapMs)

@@ -92,12 +92,17 @@ export class Session {
       try {
         return { ok: true, answer: await call<Answer>(entry, method, args, { timeoutMs }) }
       } catch (error) {
-        firstError ??= (error as Error).message
-        if (attempt === attempts) return { ok: false, error: firstError }
+        const { message } = error as Error
+        firstError ??= message
+        if (attempt === attempts) return { ok: false, error: describeErrors(firstError, message) }
         await sleep(retryDelayMs)
       }
     }
   }
 }
+
+/** The first error can be one that a retry overcame, so a different last one matters too. */
+const describeErrors = (first: string, last: string): string =>
+  first === last ? first : `${first.replace(/\.$/, '')}. Its last attempt failed with: ${last}`
 
 export const sleepUntil = (atMs: number) => sleep(Math.max(0, atMs - performance.now()))

@@ -44,6 +44,7 @@ export default {
     'retry-time': 'rate-limiting',
     'current-rules': 'caching',
   },
+  remediesByReason: { 'during a fault': 'circuit-breaker' },
   stages: [
     {
       title: 'One limit for all instances',
@@ -283,7 +284,7 @@ export default {
       p99Ms: 1000,
       success: 0.995,
       remedy: 'circuit-breaker',
-      remedies: { 'upper-bound': 'circuit-breaker', 'no-false-refusals': 'circuit-breaker' },
+      remedies: { 'no-false-refusals': 'circuit-breaker' },
     },
     flood: {
       title: 'Flood',

@@ -6,6 +6,7 @@ import { describePlace, describeShards, describeSize } from '../model/describe-p
 import { describeCacheHits } from '../model/describe-readings.ts'
 import { type Box, getBoxKey, isSameBox, listMachines } from '../model/design-graph.ts'
 import { formatBoxName } from '../model/label-machine.ts'
+import { labelChoice } from '../model/label-step.ts'
 import { isExhausted, readBox, sum } from '../model/readings.ts'
 import { toMachinePlace } from '../model/targets.ts'
 import { getTargetAttributes, Handle } from './Handle.tsx'
@@ -141,7 +142,7 @@ export function ServiceDecisions({ name }: { name: string }) {
       {[...new Set(code.flatMap(({ drawnChoices = [] }) => drawnChoices))].map((choice) => (
         <Handle key={choice} className="board-choice" target={{ type: 'choice', choice }}>
           {describePlace(design, { type: 'choice', choice })?.title ??
-            t('board.chooseOption', { choice })}
+            t('board.chooseOption', { choice: labelChoice(choice) })}
           <Icon name="down" size={12} />
         </Handle>
       ))}

@@ -16,7 +16,8 @@ export function isOverload({
   if (!failure || failure.isOverload || measurements.exhausted.resource.endsWith('memory'))
     return true
   const { machine, resource } = measurements.exhausted
-  if (resource === 'consumers' && failure.requirement === 'latency') return false
+  if (resource === 'consumers' && ['latency', 'availability'].includes(failure.requirement))
+    return false
   const { utilization = 0 } = readMachine(measurements, machine) ?? {}
   if (failure.findings.length > 0 && resource !== 'consumers' && utilization < saturation)
     return false
@@ -33,6 +34,7 @@ const questions = {
   insertsNothing: 'rejected',
   failsAgain: 'poison',
   deliveredAfter: 'backlog',
+  publishedAfter: 'backlog',
   fills: 'stale',
   replica: 'stale',
 } as const

@@ -1,5 +1,5 @@
 /** Words the parts, decisions, and problems of a board. */
-import { getOwn } from '../../../../app/design/whiteboard/board-lookup.ts'
+import { findStore, getOwn } from '../../../../app/design/whiteboard/board-lookup.ts'
 import type { BoardProblem } from '../../../../app/design/whiteboard/board-problems.ts'
 import type {
   BoardPlace,
@@ -15,8 +15,8 @@ import { t } from '../../../base/i18n/translate.ts'
 import { listIndexes } from './board-edits.ts'
 import type { BoardDesign, Design } from './design.ts'
 import { type Box, listMachines } from './design-graph.ts'
-import { formatBoxName, labelMachineId, labelService } from './label-machine.ts'
-import { labelStep, quoteStep } from './label-step.ts'
+import { formatBoxName, labelMachine, labelMachineId, labelService } from './label-machine.ts'
+import { labelChoice, labelStep, quoteStep } from './label-step.ts'
 
 export interface Description {
   readonly title: string
@@ -38,6 +38,7 @@ export function describeProblem({ code, values, place }: BoardProblem, design: D
   return t(`boardProblem.${code}`, {
     ...values,
     ...Object.fromEntries(machines.map(([key, id]) => [key, labelMachineId(design, id)])),
+    ...(values.choice && { choice: labelChoice(String(values.choice)) }),
     ...(values.step && { step: quoteStep(design, String(values.step)) }),
     ...(name && { decision: t(`boardSentence.${name}`).replace(/,$/, '') }),
   })
@@ -144,13 +145,14 @@ export function describePlace(design: BoardDesign, place: BoardPlace): Descripti
       }
     }
     case 'table': {
+      const title = `${t('boardPart.table')} ${place.table}`
+      const store = findStore(design.system, board.tables[place.table]?.at)
+      if (store?.kind === 'cache')
+        return { title, text: t('board.storedInCache', { name: labelMachine(design, store) }) }
       const indexes = listIndexes(board, place.table).map(({ kind, columns }) =>
         t('board.describeIndex', { kind, columns: columns.join(', ') }),
       )
-      return {
-        title: `${t('boardPart.table')} ${place.table}`,
-        text: indexes.join('\n') || t('board.noIndexes'),
-      }
+      return { title, text: indexes.join('\n') || t('board.noIndexes') }
     }
     case 'choice': {
       const options = kit.choices.find(({ name }) => name === place.choice)?.options

@@ -13,6 +13,9 @@ import type { Design } from './design.ts'
 export const formatItemName = ({ name, label }: KitItem): string =>
   label ?? capitalize(separateWords(name, ' ').trim())
 
+/** Names a choice within a sentence. */
+export const labelChoice = (name: string): string => separateWords(name, ' ')
+
 /** Messages enclose names in backticks, so a name gets a character that only looks like one. */
 export const escapeBackticks = (name: string): string => name.replaceAll('`', '\u02cb')
 
