@@ -6,13 +6,12 @@ import path from 'node:path'
 import type { Admin } from 'kafkajs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { serveLab } from '../live/serve-lab.ts'
-import { hasToolchain, toolchainEnv } from '../starters/toolchains.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
+import { hasToolchain } from '../support/toolchains.ts'
 import { Client, sleep } from './programs/client.ts'
 
 const hasJava = hasToolchain('java')
-if (!hasJava) console.warn('The Kafka examples are skipped, because they need JDK 17 and Maven.')
 
 const patience = { timeout: 150_000, interval: 250 }
 
@@ -30,7 +29,7 @@ async function createExample(template: string) {
 
 /** Stands for the README's second terminal. */
 function openShell(cwd: string, variables: Record<string, string>) {
-  const shell = spawn('sh', { cwd, env: { ...toolchainEnv, ...variables }, detached: true })
+  const shell = spawn('sh', { cwd, env: { ...process.env, ...variables }, detached: true })
   const closed = once(shell, 'close')
   let output = ''
   let isOpen = true

@@ -11,14 +11,11 @@ import {
   isListening,
 } from '../../workers/servers/infrastructure/private-rabbitmq.ts'
 import { WatchedProcess } from '../../workers/servers/infrastructure/watched-process.ts'
-import { toolchainEnv } from '../starters/toolchains.ts'
 
 const libraries = process.env.ORRERY_KAFKA && path.join(process.env.ORRERY_KAFKA, 'libs')
 
 export const hasKafka: boolean =
-  !!libraries &&
-  existsSync(libraries) &&
-  spawnSync('java', ['-version'], { env: toolchainEnv }).status === 0
+  !!libraries && existsSync(libraries) && spawnSync('java', ['-version']).status === 0
 
 export const kafkaAdvice =
   'Install Java and Maven, run .ci/install-kafka DIR, and set ORRERY_KAFKA to DIR.'
@@ -110,12 +107,12 @@ export class PrivateKafka {
   async #formatStorage(): Promise<void> {
     const options = ['--cluster-id', 'T3JyZXJ5S2Fma2FUZXN0cw', '--config', this.#settingsFile]
     const args = [...javaOptions, 'kafka.tools.StorageTool', 'format', ...options]
-    await promisify(execFile)('java', args, { env: toolchainEnv })
+    await promisify(execFile)('java', args)
   }
 
   async #launch(): Promise<void> {
     const command = ['java', ...javaOptions, 'kafka.Kafka', this.#settingsFile]
-    const server = new WatchedProcess(command, { ...toolchainEnv, HOME: this.#folder })
+    const server = new WatchedProcess(command, { ...process.env, HOME: this.#folder })
     this.#process = server
     const isDecided = async (): Promise<boolean> => server.hasExited || isListening(this.#port)
     await vi.waitUntil(isDecided, patience)

@@ -1,19 +1,20 @@
 /** The usual drivers of other languages use a live lab with their default settings. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { buildProject, hasToolchain, type Language } from '../support/toolchains.ts'
+import type { StarterLanguage } from '../../app/content/starters/starter-types.ts'
+import { buildProject, hasToolchain } from '../support/toolchains.ts'
 import { runShell } from './run-shell.ts'
 import { serveLab } from './serve-lab.ts'
 
 const options = { timeout: 600_000 }
 const languages = (['python', 'go', 'java'] as const).filter(hasToolchain)
-const commands: Readonly<Record<Language, readonly string[]>> = {
+const commands: Readonly<Record<StarterLanguage, readonly string[]>> = {
   python: ['.venv/bin/python use_psycopg.py', '.venv/bin/python use_asyncpg.py'],
   go: ['./program'],
   java: ["java -ea -Duser.timezone=Asia/Tokyo -cp 'target/classes:target/dependency/*' UseJdbc"],
 }
 
-function runProgram(language: Language, command: string, url = ''): Promise<string> {
+function runProgram(language: StarterLanguage, command: string, url = ''): Promise<string> {
   const folder = buildProject(language, path.join(import.meta.dirname, 'drivers', language))
   return runShell(`cd ${folder} && ${command} ${url}`)
 }

@@ -7,8 +7,8 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { hasToolchain, toolchainEnv } from '../starters/toolchains.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { hasToolchain } from '../support/toolchains.ts'
 
 const run = promisify(execFile)
 const timeout = 1_200_000
@@ -81,13 +81,13 @@ async function expectNewLabRuns(cwd: string): Promise<void> {
 
 /** Writes a starter outside the installation, and runs its commands as printed. */
 async function expectStarterIsJudged(cwd: string): Promise<void> {
-  if (!hasToolchain('python')) return console.warn('Without Python, no starter is judged.')
+  if (!hasToolchain('python')) return
   const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
   const project = `${cwd}-starter`
   const args = ['transactional-outbox', 'build-the-outbox', project, '--language', 'python']
   const written = await run(program, ['starter', ...args, '--json'], { cwd, env })
   const { setupCommands, checkCommand } = JSON.parse(written.stdout)
-  const options = { cwd: project, env: toolchainEnv }
+  const options = { cwd: project }
   await run('sh', ['-c', setupCommands.join(' && ')], options)
   const { stdout } = await run('sh', ['-c', `${checkCommand}; test $? = 3`], options)
   expect(stdout).toMatch(/is stored, but 0 events were published/)

@@ -10,7 +10,7 @@ import { protocProgram } from '../grpc/protoc.ts'
 import { hasKafka } from '../kafka/private-kafka.ts'
 import { hasClients } from '../live/run-shell.ts'
 import { hasServers } from '../servers/existing-servers.ts'
-import { hasToolchain } from '../starters/toolchains.ts'
+import { hasToolchain } from '../support/toolchains.ts'
 
 const isStrict = Boolean(process.env.ORRERY_STRICT)
 

@@ -15,7 +15,7 @@ import type { ProgramReport } from '../../app/simulation/judging/exercise/progra
 import { listStarters } from '../../workers/starters.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-import { hasToolchain, toolchainEnv } from './toolchains.ts'
+import { hasToolchain } from '../support/toolchains.ts'
 
 const timeout = 1_200_000
 const contracts = listStarters(path.join(repositoryRoot, 'patterns'))
@@ -32,14 +32,14 @@ const judgedExercises: Record<StarterLanguage, { exercise: string; reason: RegEx
 /** Python has no build, so Ruff also finds its syntax errors and undefined names. */
 const lintCommands: Record<StarterLanguage, string> = {
   python:
-    '.venv/bin/pip install ruff==0.17.8 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check',
+    '.venv/bin/pip install ruff==0.17.9 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check',
   go: 'go vet && test -z "$(gofmt -l .)"',
   java: 'mvn -q spotless:check',
 }
 
 async function runShell(command: string, cwd: string): Promise<string> {
   try {
-    return (await promisify(exec)(command, { cwd, env: toolchainEnv, maxBuffer: 2 ** 26 })).stdout
+    return (await promisify(exec)(command, { cwd, maxBuffer: 2 ** 26 })).stdout
   } catch (error) {
     // Maven and Ruff print their errors to the standard output.
     const { message, stdout } = error as Error & { stdout: string }
@@ -48,10 +48,8 @@ async function runShell(command: string, cwd: string): Promise<string> {
 }
 
 describe.for(starterLanguages)('%s', (language) => {
-  const { prerequisites, setupCommands, buildCommand } = starterToolchains[language]
+  const { setupCommands, buildCommand } = starterToolchains[language]
   const isInstalled = hasToolchain(language)
-  if (!isInstalled)
-    process.stderr.write(`The ${language} starters are not built. They need ${prerequisites}.\n`)
   const folder = path.join(temporaryFolder, language)
   let isSetUp = false
 

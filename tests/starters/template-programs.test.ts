@@ -5,11 +5,11 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { hasToolchain, toolchainEnv } from './toolchains.ts'
+import { hasToolchain } from '../support/toolchains.ts'
 
 const options = { tags: ['slow'], timeout: 1_200_000, skip: !hasToolchain('python') }
 const lintCommand =
-  '.venv/bin/pip install ruff==0.17.8 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check'
+  '.venv/bin/pip install ruff==0.17.9 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check'
 
 test.for(['webhook', 'job'])(
   '%s fails when flawed, and passes when corrected',
@@ -19,7 +19,7 @@ test.for(['webhook', 'job'])(
     await runOrreryCli('new', cwd, '--template', template)
     const run = (command: string) =>
       new Promise<{ code: number; text: string }>((resolve) =>
-        exec(command, { cwd, env: toolchainEnv }, (error, out, messages) =>
+        exec(command, { cwd }, (error, out, messages) =>
           resolve({ code: Number(error?.code ?? 0), text: out + messages }),
         ),
       )

@@ -1,46 +1,48 @@
 /**
  * Builds programs in other languages from their pinned dependencies. A build is kept in the
- * temporary folder under the hash of its sources, because it needs the network and a lot of time.
+ * temporary folder under the hash of its sources and prerequisites, because it needs the network
+ * and a lot of time.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-
-export type Language = 'python' | 'go' | 'java'
+import { starterToolchains } from '../../app/content/starters/starter-toolchains.ts'
+import type { StarterLanguage } from '../../app/content/starters/starter-types.ts'
 
 interface Toolchain {
-  readonly title: string
-  /** A command that succeeds if the toolchain is installed. */
+  /** A command that succeeds if the prerequisites of the starters are installed. */
   readonly probe: string
   readonly build: string
 }
 
-const toolchains: Readonly<Record<Language, Toolchain>> = {
+const toolchains: Readonly<Record<StarterLanguage, Toolchain>> = {
   python: {
-    title: 'Python 3.11 or later with venv',
-    probe: 'python3 -c "import ensurepip, tomllib"',
+    probe: 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 15))"',
     build: 'python3 -m venv .venv && .venv/bin/pip install -q -r requirements.txt',
   },
-  go: { title: 'Go', probe: 'go version', build: 'go build -o program .' },
+  go: {
+    probe: 'go list -f "{{context.ReleaseTags}}" runtime | grep -qF go1.27',
+    build: 'go build -o program .',
+  },
   java: {
-    title: 'Java 17 or later and Maven',
-    probe: 'javac --release 17 -version && command -v mvn',
+    probe: 'javac --release 25 -version && mvn -v | grep -qE "Maven (3[.][1-9][0-9]|[4-9])"',
     build: 'mvn -q -B compile dependency:copy-dependencies',
   },
 }
 
 /** Prints a message if the toolchain is missing. */
-export function hasToolchain(language: Language): boolean {
-  const { probe, title } = toolchains[language]
+export function hasToolchain(language: StarterLanguage): boolean {
+  const { probe } = toolchains[language]
+  const { prerequisites } = starterToolchains[language]
   const isInstalled = process.platform !== 'win32' && spawnSync('sh', ['-c', probe]).status === 0
-  if (!isInstalled) console.warn(`Some tests are skipped, because they need ${title}.`)
+  if (!isInstalled) console.warn(`Some tests are skipped, because they need ${prerequisites}.`)
   return isInstalled
 }
 
-function hashFolder(folder: string): string {
-  const hash = createHash('sha256')
+function hashBuild(language: StarterLanguage, folder: string): string {
+  const hash = createHash('sha256').update(starterToolchains[language].prerequisites)
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
@@ -50,8 +52,8 @@ function hashFolder(folder: string): string {
 }
 
 /** Returns the folder of the built copy. */
-export function buildProject(language: Language, source: string): string {
-  const folder = path.join(os.tmpdir(), `orrery-test-${language}-${hashFolder(source)}`)
+export function buildProject(language: StarterLanguage, source: string): string {
+  const folder = path.join(os.tmpdir(), `orrery-test-${language}-${hashBuild(language, source)}`)
   const marker = path.join(folder, '.built')
   if (existsSync(marker)) return folder
   rmSync(folder, { recursive: true, force: true })

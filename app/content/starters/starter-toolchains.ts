@@ -17,20 +17,20 @@ export interface StarterToolchain {
 
 export const starterToolchains: Readonly<Record<StarterLanguage, StarterToolchain>> = {
   python: {
-    prerequisites: 'Python 3.11 or later',
+    prerequisites: 'Python 3.15 or later',
     mainFile: 'main.py',
     setupCommands: ['python3 -m venv .venv', '.venv/bin/pip install -r requirements.txt'],
     startCommand: '.venv/bin/python main.py',
   },
   go: {
-    prerequisites: 'Go 1.25 or later',
+    prerequisites: 'Go 1.27 or later',
     mainFile: 'main.go',
     setupCommands: ['go mod download'],
     buildCommand: 'go build -o service',
     startCommand: './service',
   },
   java: {
-    prerequisites: 'Maven and JDK 17 or later',
+    prerequisites: 'JDK 25 or later and Maven 3.10 or later',
     mainFile: 'src/main/java/service/Main.java',
     setupCommands: ['mvn package'],
     buildCommand: 'mvn -q package',

@@ -45,8 +45,8 @@ func main() {
 	batch := &pgx.Batch{}
 	batch.Queue(insert, "pgx-batch", 1)
 	batch.Queue(insert, "pgx", 1)
-	var duplicate *pgconn.PgError
-	if err := pool.SendBatch(ctx, batch).Close(); !errors.As(err, &duplicate) || duplicate.Code != "23505" {
+	err = pool.SendBatch(ctx, batch).Close()
+	if duplicate, ok := errors.AsType[*pgconn.PgError](err); !ok || duplicate.Code != "23505" {
 		log.Panic("the duplicate was not refused: ", err)
 	}
 	if err := pool.QueryRow(ctx, query, "pgx-batch").Scan(&quantity, &now); !errors.Is(err, pgx.ErrNoRows) {

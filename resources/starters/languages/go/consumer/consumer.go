@@ -31,8 +31,7 @@ func (c consumer[T]) run(ctx context.Context) error {
 	for ctx.Err() == nil {
 		err := c.subscribe(ctx)
 		// No retry can fix a queue that exists with other arguments.
-		var refusal *amqp.Error
-		if errors.As(err, &refusal) && refusal.Code == amqp.PreconditionFailed {
+		if refusal, ok := errors.AsType[*amqp.Error](err); ok && refusal.Code == amqp.PreconditionFailed {
 			return err
 		}
 		slog.Warn("subscription ended", "queue", c.queue, "error", err)

@@ -35,8 +35,8 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	status, body, err := h(ctx, r)
 	if err != nil {
-		var failure *httpError
-		if !errors.As(err, &failure) {
+		failure, ok := errors.AsType[*httpError](err)
+		if !ok {
 			slog.Error("request failed", "path", r.URL.Path, "error", err)
 			failure = &httpError{http.StatusInternalServerError, "The request failed."}
 		}

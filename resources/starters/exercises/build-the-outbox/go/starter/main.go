@@ -54,8 +54,7 @@ func (s *service) createOrder(ctx context.Context, r *http.Request) (int, any, e
 			o.ID, o.Item, o.Quantity)
 		return err
 	})
-	var pgErr *pgconn.PgError
-	if errors.As(err, &pgErr) && pgErr.ConstraintName == "orders_pkey" {
+	if pgErr, ok := errors.AsType[*pgconn.PgError](err); ok && pgErr.ConstraintName == "orders_pkey" {
 		return 0, nil, &httpError{http.StatusConflict, "This order already exists."}
 	}
 	if err != nil {

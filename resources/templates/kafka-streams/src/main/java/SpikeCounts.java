@@ -28,19 +28,18 @@ public class SpikeCounts {
 
   record WindowCount(String machine, long fromMs, long toMs, long count) {}
 
-  public static void main(String[] args) {
+  static void main() {
     String url = System.getenv("KAFKA_URL");
     if (url == null || !url.matches("kafka://.+:.+@.+:\\d+")) {
       System.err.println("Set KAFKA_URL to the kafka:// address that `orrery serve` shows.");
       System.exit(1);
     }
     var streams = new KafkaStreams(buildTopology(), configure(URI.create(url)));
-    streams.setStateListener(
-        (state, previous) -> {
-          System.out.println("State: " + state);
-          // Streams has already stopped, so the shutdown hook is not needed.
-          if (state == KafkaStreams.State.ERROR) Runtime.getRuntime().halt(1);
-        });
+    streams.setStateListener((state, _) -> {
+      System.out.println("State: " + state);
+      // Streams has already stopped, so the shutdown hook is not needed.
+      if (state == KafkaStreams.State.ERROR) Runtime.getRuntime().halt(1);
+    });
     Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
     streams.start();
   }
@@ -54,16 +53,15 @@ public class SpikeCounts {
             .withRetention(Duration.ofHours(1));
 
     var builder = new StreamsBuilder();
-    builder
-        .stream("events", Consumed.<String, String>with(SpikeCounts::extractEventTime))
-        .filter((key, json) -> isCountable(parse(json)))
+    builder.stream("events", Consumed.<String, String>with(SpikeCounts::extractEventTime))
+        .filter((_, json) -> isCountable(parse(json)))
         // The new key makes Streams pass the records through a repartition topic.
-        .groupBy((key, json) -> parse(json).machine())
+        .groupBy((_, json) -> parse(json).machine())
         .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW_SIZE, GRACE_PERIOD))
         .count(store)
         .toStream()
         .map((window, count) -> KeyValue.pair(window.key(), format(window, count)))
-        .peek((machine, json) -> System.out.println(json))
+        .peek((_, json) -> System.out.println(json))
         .to("spike-counts");
     return builder.build();
   }

@@ -56,13 +56,12 @@ final class Database {
    * service would use a migration tool instead.
    */
   void migrate(String statements) throws SQLException {
-    transaction(
-        session -> {
-          try (Statement statement = session.connection().createStatement()) {
-            statement.execute("select pg_advisory_xact_lock(1)");
-            return statement.execute(statements);
-          }
-        });
+    transaction(session -> {
+      try (Statement statement = session.connection().createStatement()) {
+        statement.execute("select pg_advisory_xact_lock(1)");
+        return statement.execute(statements);
+      }
+    });
   }
 
   /** Runs statements on one connection. Each {@code ?} in a statement takes one parameter. */

@@ -8,11 +8,9 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
 
 /** Publishes to one topic exchange, and connects when necessary. Several threads can share it. */
 final class Publisher {
@@ -28,13 +26,7 @@ final class Publisher {
 
   Publisher(String exchange) throws URISyntaxException, GeneralSecurityException {
     this.exchange = exchange;
-    var uri = URI.create(System.getenv("AMQP_URL"));
-    if ("amqps".equals(uri.getScheme())) {
-      // Unless it has a context, this client accepts any certificate.
-      factory.useSslProtocol(SSLContext.getDefault());
-      factory.enableHostnameVerification();
-    }
-    factory.setUri(uri);
+    factory.setUri(System.getenv("AMQP_URL"));
     factory.setConnectionTimeout(2_000);
     factory.setChannelRpcTimeout(5_000);
     factory.setRequestedHeartbeat(10);
@@ -80,7 +72,7 @@ final class Publisher {
     disconnect();
     connection = factory.newConnection();
     channel = connection.createChannel();
-    channel.addReturnListener(message -> returned = true);
+    channel.addReturnListener(_ -> returned = true);
     channel.exchangeDeclare(exchange, BuiltinExchangeType.TOPIC, /* durable= */ true);
     channel.confirmSelect();
   }

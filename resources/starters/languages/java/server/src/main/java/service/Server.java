@@ -34,7 +34,7 @@ final class Server {
           throw new HttpError(400, "The body is empty.");
         }
         return value;
-      } catch (JsonParseException e) {
+      } catch (JsonParseException _) {
         throw new HttpError(400, "The body is invalid.");
       }
     }

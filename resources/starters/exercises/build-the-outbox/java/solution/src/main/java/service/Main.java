@@ -45,7 +45,7 @@ public final class Main {
     this.publisher = publisher;
   }
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main(new Database(), new Publisher("orders"));
     service.database.migrate(SCHEMA);
     Executors.newSingleThreadScheduledExecutor()
@@ -61,19 +61,18 @@ public final class Main {
       throw new HttpError(400, "The order is invalid.");
     }
     try {
-      database.transaction(
-          db -> {
-            db.update(
-                "insert into orders (id, item, quantity) values (?, ?, ?)",
-                order.id(),
-                order.item(),
-                order.quantity());
-            db.update(
-                "insert into outbox (topic, payload) values (?, ?::jsonb)",
-                "order.created",
-                gson.toJson(order));
-            return null;
-          });
+      database.transaction(db -> {
+        db.update(
+            "insert into orders (id, item, quantity) values (?, ?, ?)",
+            order.id(),
+            order.item(),
+            order.quantity());
+        db.update(
+            "insert into outbox (topic, payload) values (?, ?::jsonb)",
+            "order.created",
+            gson.toJson(order));
+        return null;
+      });
     } catch (SQLException e) {
       if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
         throw new HttpError(409, "This order already exists.");
@@ -89,7 +88,7 @@ public final class Main {
       do {
         count = relayBatch();
       } while (count == BATCH_SIZE);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
       // An uncaught exception would cancel all later polls.

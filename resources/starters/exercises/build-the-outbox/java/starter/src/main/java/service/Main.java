@@ -26,7 +26,7 @@ public final class Main {
     this.publisher = publisher;
   }
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main(new Database(), new Publisher("orders"));
     new Server().route("POST /orders", service::createOrder).start();
   }
@@ -37,15 +37,14 @@ public final class Main {
       throw new HttpError(400, "The order is invalid.");
     }
     try {
-      database.transaction(
-          db -> {
-            db.update(
-                "insert into orders (id, item, quantity) values (?, ?, ?)",
-                order.id(),
-                order.item(),
-                order.quantity());
-            return null;
-          });
+      database.transaction(db -> {
+        db.update(
+            "insert into orders (id, item, quantity) values (?, ?, ?)",
+            order.id(),
+            order.item(),
+            order.quantity());
+        return null;
+      });
     } catch (SQLException e) {
       if (UNIQUE_VIOLATION.equals(e.getSQLState())) {
         throw new HttpError(409, "This order already exists.");

@@ -18,7 +18,7 @@ public final class Main {
 
   private final Database database = new Database();
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main();
     service.database.migrate(SCHEMA);
     new Consumer<>("votes", Map.of(), Duration.ofMillis(300), Vote.class, service::count).run();
@@ -27,22 +27,20 @@ public final class Main {
   // The ID commits together with the vote. Its primary key also stops a copy that another instance
   // handles concurrently. Delete old IDs once a copy can no longer arrive.
   private void count(Vote vote) throws SQLException {
-    database.transaction(
-        db -> {
-          int claimed =
-              db.update(
-                  "insert into processed (vote_id) values (?) on conflict do nothing", vote.id());
-          if (claimed == 0) {
-            return null;
-          }
-          db.update("insert into ballots (id, choice) values (?, ?)", vote.id(), vote.choice());
-          db.update(
-              """
-              insert into tally (choice, votes) values (?, 1)
-              on conflict (choice) do update set votes = tally.votes + 1
-              """,
-              vote.choice());
-          return null;
-        });
+    database.transaction(db -> {
+      int claimed =
+          db.update("insert into processed (vote_id) values (?) on conflict do nothing", vote.id());
+      if (claimed == 0) {
+        return null;
+      }
+      db.update("insert into ballots (id, choice) values (?, ?)", vote.id(), vote.choice());
+      db.update(
+          """
+          insert into tally (choice, votes) values (?, 1)
+          on conflict (choice) do update set votes = tally.votes + 1
+          """,
+          vote.choice());
+      return null;
+    });
   }
 }

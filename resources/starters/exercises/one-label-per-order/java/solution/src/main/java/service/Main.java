@@ -43,7 +43,7 @@ public final class Main {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main();
     new Consumer<>("orders", QUEUE_ARGUMENTS, RETRY_DELAY, Order.class, service::ship).run();
   }
@@ -54,20 +54,19 @@ public final class Main {
       return;
     }
     Label label = buyLabel(order);
-    database.autocommit(
-        db ->
-            db.update(
-                """
+    database.autocommit(db ->
+        db.update(
+            """
             insert into parcels (order_id, tracking_number) values (?, ?)
             on conflict (order_id) do nothing
             """,
-                order.id(),
-                label.trackingNumber()));
+            order.id(),
+            label.trackingNumber()));
   }
 
   private static boolean hasParcel(Database.Session db, Order order) throws SQLException {
     String sql = "select exists (select from parcels where order_id = ?)";
-    return db.query(sql, row -> row.getBoolean(1), order.id()).get(0);
+    return db.query(sql, row -> row.getBoolean(1), order.id()).getFirst();
   }
 
   private Label buyLabel(Order order) throws IOException, InterruptedException {

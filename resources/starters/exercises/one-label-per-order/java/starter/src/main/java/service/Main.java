@@ -43,7 +43,7 @@ public final class Main {
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main();
     new Consumer<>("orders", QUEUE_ARGUMENTS, RETRY_DELAY, Order.class, service::ship).run();
   }
@@ -51,15 +51,14 @@ public final class Main {
   // Every delivery of an order buys another label.
   private void ship(Order order) throws IOException, InterruptedException, SQLException {
     Label label = buyLabel(order);
-    database.autocommit(
-        db ->
-            db.update(
-                """
+    database.autocommit(db ->
+        db.update(
+            """
             insert into parcels (order_id, tracking_number) values (?, ?)
             on conflict (order_id) do nothing
             """,
-                order.id(),
-                label.trackingNumber()));
+            order.id(),
+            label.trackingNumber()));
   }
 
   private Label buyLabel(Order order) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ public final class Main {
 
   private final Database database = new Database();
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main();
     new Server()
         .route("POST /authorize", service::authorize)
@@ -49,9 +49,9 @@ public final class Main {
     int claimed =
         db.update(
             """
-        insert into payments (id, customer, amount, status)
-        values (?, ?, ?, 'authorized') on conflict do nothing
-        """,
+            insert into payments (id, customer, amount, status)
+            values (?, ?, ?, 'authorized') on conflict do nothing
+            """,
             purchase.id(),
             purchase.customer(),
             purchase.price());
@@ -67,7 +67,7 @@ public final class Main {
       }
     }
     String sql = "select status from payments where id = ?";
-    return db.query(sql, row -> row.getString("status"), purchase.id()).get(0);
+    return db.query(sql, row -> row.getString("status"), purchase.id()).getFirst();
   }
 
   private Response capture(Request request) throws SQLException {
@@ -87,24 +87,23 @@ public final class Main {
   // funds again.
   private Response release(Request request) throws SQLException {
     Purchase purchase = readPurchase(request);
-    database.transaction(
-        db -> {
-          List<Hold> holds =
-              db.query(
-                  """
+    database.transaction(db -> {
+      List<Hold> holds =
+          db.query(
+              """
               update payments set status = 'released'
               where id = ? and status = 'authorized' returning customer, amount
               """,
-                  row -> new Hold(row.getString("customer"), row.getInt("amount")),
-                  purchase.id());
-          for (Hold hold : holds) {
-            db.update(
-                "update cards set available = available + ? where customer = ?",
-                hold.amount(),
-                hold.customer());
-          }
-          return null;
-        });
+              row -> new Hold(row.getString("customer"), row.getInt("amount")),
+              purchase.id());
+      for (Hold hold : holds) {
+        db.update(
+            "update cards set available = available + ? where customer = ?",
+            hold.amount(),
+            hold.customer());
+      }
+      return null;
+    });
     return Response.NO_CONTENT;
   }
 }

@@ -23,7 +23,7 @@ public final class Main {
 
   private final Database database = new Database();
 
-  public static void main(String[] args) throws Exception {
+  static void main() throws Exception {
     var service = new Main();
     new Server().route("POST /top-ups", service::createTopUp).start();
   }
@@ -37,17 +37,16 @@ public final class Main {
       return new Response(200, stored.get());
     }
     Result result = database.transaction(db -> credit(db, topUp));
-    database.autocommit(
-        db ->
-            db.update(
-                """
+    database.autocommit(db ->
+        db.update(
+            """
             insert into idempotency_keys (account, key, amount, response)
             values (?, ?, ?, ?::jsonb)
             """,
-                topUp.account(),
-                topUp.key(),
-                topUp.amount(),
-                gson.toJson(result)));
+            topUp.account(),
+            topUp.key(),
+            topUp.amount(),
+            gson.toJson(result)));
     return new Response(200, result);
   }
 
@@ -78,10 +77,10 @@ public final class Main {
     if (keys.isEmpty()) {
       return Optional.empty();
     }
-    if (keys.get(0).amount() != topUp.amount()) {
+    if (keys.getFirst().amount() != topUp.amount()) {
       throw new HttpError(422, "The key was used with another amount.");
     }
-    return Optional.of(gson.fromJson(keys.get(0).response(), Result.class));
+    return Optional.of(gson.fromJson(keys.getFirst().response(), Result.class));
   }
 
   /** Adds the amount to the balance on every call. */
@@ -95,6 +94,6 @@ public final class Main {
     if (results.isEmpty()) {
       throw new HttpError(404, "The account does not exist.");
     }
-    return results.get(0);
+    return results.getFirst();
   }
 }
