@@ -27,7 +27,7 @@ def bill():
     except ValueError:
         abort(400, "The date must have the form 2026-01-31.")
     with pool.connection() as db:
-        # Each invoice commits alone, so a repeated run adds only those that are missing.
+        # Each invoice commits alone, so a repeated run adds only the missing ones.
         for (customer,) in db.execute("select id from customers").fetchall():
             db.execute(
                 "insert into invoices values (%s, %s) on conflict do nothing",
