@@ -3,7 +3,7 @@
 import { applyPackageEdits, type PackageEdit } from './package-edits.ts'
 import { replacedConnectSources } from './patch-connect.ts'
 import { replacedOpenTelemetrySources } from './patch-opentelemetry.ts'
-import { replacedPinoSources } from './patch-service-libraries.ts'
+import { replacedPgBossSources, replacedPinoSources } from './patch-service-libraries.ts'
 
 const substitutes: ReadonlyMap<string, string> = new Map([
   ['debug', 'debug/src/browser.js'],
@@ -67,6 +67,7 @@ const refuseFiles = (feature: string): string =>
 const replacedSources: Readonly<Record<string, string>> = {
   ...replacedOpenTelemetrySources,
   ...replacedPinoSources,
+  ...replacedPgBossSources,
   ...replacedConnectSources,
   'axios/lib/helpers/Http2Sessions.js': 'export default class {}',
   'follow-redirects/debug.js': 'module.exports = () => {}',

@@ -36,6 +36,20 @@ export const replacedPinoSources: Readonly<Record<string, string>> = {
   'on-exit-leak-free/index.js': 'module.exports = {}',
 }
 
+/** pg-boss measures its process and its container, and reports null for what it cannot read. */
+const nurse = `const names = 'cgroup cpu cpuLimit cpuThrottled rss heapUsed heapLimit memoryUsed memoryLimit loopDelay loopDelayMax loopUtilization'
+export default class Nurse {
+  start() {}
+  stop() {}
+  async check() { return Object.fromEntries(names.split(' ').map((name) => [name, null])) }
+}`
+
+export const replacedPgBossSources: Readonly<Record<string, string>> = {
+  'pg-boss/dist/nurse.js': nurse,
+  // pg-boss reads no crontab file.
+  'cron-parser/dist/CronFileParser.js': 'module.exports = {}',
+}
+
 const pinoEdits: readonly PackageEdit[] = [
   ['lib/tools.js', "require('worker_threads')", '{ isMainThread: false }'],
 ]
@@ -81,10 +95,17 @@ const queueEdits: readonly PackageEdit[] = [
   ['dist/index.js', 'globalThis.process?.getBuiltinModule?.(', 'require('],
 ]
 
+/** This minified dependency of pg-boss has names that the compiler reserves, such as `$t`. */
+const patchRecurrenceRules = (source: string, id: string): string | null =>
+  /node_modules[\\/]rrule-temporal[\\/]/.test(id)
+    ? source.replace(/(?<![\w$])\$[a-z](?![\w$])/g, '$&_')
+    : null
+
 /** Returns null for a file of another package. */
 export const patchServiceLibraries = (source: string, id: string): string | null =>
   applyPackageEdits('pino', pinoEdits, source, id) ??
   applyPackageEdits('dotenv', dotenvEdits, source, id) ??
   applyPackageEdits('p-queue', queueEdits, source, id) ??
+  patchRecurrenceRules(source, id) ??
   applyPackageEdits('pg-pool', poolEdits, source, id) ??
   applyPackageEdits('readable-stream', streamEdits, source, id)

@@ -316,6 +316,8 @@ export class AppPageObject {
   async caretAfter(line: string): Promise<void> {
     await this.choose(line)
     await expect(this.status).toContainText('to exit')
+    // In a wrapped line, the first key only reaches the wrap.
+    await this.page.keyboard.press('End')
     await this.page.keyboard.press('End')
   }
 }

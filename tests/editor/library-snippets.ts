@@ -270,7 +270,7 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     // @ts-expect-error
     ;(error: DatabaseError) => error.code satisfies number | undefined`,
   'pg-boss': `
-    import PgBoss from 'pg-boss'
+    import { PgBoss } from 'pg-boss'
     const boss = new PgBoss('postgres://localhost/jobs')
     boss.on('error', (error) => console.log(error.message)).once('stopped', () => {})
     await boss.send('mail', { to: 'a' }, { retryLimit: 2 })

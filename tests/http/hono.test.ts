@@ -9,6 +9,7 @@ import { cors } from 'hono/cors'
 import { etag } from 'hono/etag'
 import { HTTPException } from 'hono/http-exception'
 import { jwt, sign } from 'hono/jwt'
+import { routePath } from 'hono/route'
 import { timeout } from 'hono/timeout'
 import { validator } from 'hono/validator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -26,6 +27,7 @@ const importsByModule = {
   'hono/etag': { etag },
   'hono/http-exception': { HTTPException },
   'hono/jwt': { jwt, sign },
+  'hono/route': { routePath },
   'hono/timeout': { timeout },
   'hono/validator': { validator },
 }
@@ -35,7 +37,7 @@ const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 const app = new Hono()
 app.use(contextStorage(), cors(), async (c, next) => {
   await next()
-  c.header('x-route', c.req.routePath)
+  c.header('x-route', routePath(c))
 })
 app.get('/users/:name', async (c) => {
   await wait(Number(c.req.query('ms') ?? 0))

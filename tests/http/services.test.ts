@@ -191,7 +191,7 @@ test('a disconnect waits for a partition or a pause, and follows a queued reques
   }
 })
 
-test('warns if a handler first reads its signal after the disconnect', async () => {
+test('a signal is aborted if the handler first reads it after the disconnect', async () => {
   const { result, texts } = await simulate({
     origin: `serve(async (request, { incoming }) => {
       await sleep(100)
@@ -200,8 +200,8 @@ test('warns if a handler first reads its signal after the disconnect', async () 
     })`,
     app: createApp("await read(fetch('http://origin/', { signal: AbortSignal.timeout(50) }))"),
   })
-  expect(texts).toEqual([expect.stringMatching(/^false 10(\.\d+){3}$/)])
-  expect(result.remarks).toMatchObject([{ message: expect.stringContaining('never aborts') }])
+  expect(texts).toEqual([expect.stringMatching(/^true 10(\.\d+){3}$/)])
+  expect(result.remarks).toEqual([])
 })
 
 test('performance.now() restarts with the process', async () => {

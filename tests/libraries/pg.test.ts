@@ -401,7 +401,7 @@ test('type parsers belong to one instance', async () => {
 })
 
 describe('pg-boss', () => {
-  const start = (options: string): string => `import PgBoss from 'pg-boss'
+  const start = (options: string): string => `import { PgBoss } from 'pg-boss'
     const boss = new PgBoss(${options})
     boss.on('error', report)
     await boss.start()
@@ -414,11 +414,11 @@ describe('pg-boss', () => {
       await boss.schedule('mail', '1 0 * * *', { n: 'due' })
       handle('go', () => {})
       await sleep(100_000)
-      await boss.schedule('mail', '* * * * *', {}, { tz: 'Europe/Berlin' })`,
+      await boss.schedule('mail', '* * * * *', {}, { tz: 'Europe/Berlin' }).catch(({ message }) => log(message))`,
       { endMs: 101_000 },
     )
     const warning = expect.stringContaining("time zone 'Europe/Berlin' is not available")
-    expect(texts).toEqual(['due'])
+    expect(texts).toEqual(['due', 'Unknown or unsupported time zone: "Europe/Berlin"'])
     expect(result.remarks.map(({ message }) => message)).toContainEqual(warning)
   })
 

@@ -112,9 +112,14 @@ test('no combination of faults loses a confirmed payment or stops the engine', a
 }, 60_000)
 
 // Orrery searches only the learner's code for these features when it prepares a database.
-test.each(['drizzle-orm', 'kysely', 'pg-boss'])('%s needs no special database', (name) => {
+test.each([
+  ['drizzle-orm', []],
+  ['kysely', []],
+  // pg-boss looks for old transactions and lock holders only on the primary, never on a replica.
+  ['pg-boss', ['xmax', 'xmin']],
+])('%s needs no special database', (name, harmless) => {
   const bundle = readFileSync(path.join(repositoryRoot, 'out/libraries', `${name}.json`), 'utf8')
   const features =
-    /create\s+extension|\b(?:currval|lastval|xmin|xmax|cmin|cmax)\b|\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)/i
-  expect(features.exec(bundle)?.[0]).toBeUndefined()
+    /create\s+extension|\b(?:currval|lastval|xmin|xmax|cmin|cmax)\b|\btxid_|\bpg_(?:current_(?:xact|snapshot)|xact)/gi
+  expect([...new Set(bundle.match(features))].sort()).toEqual(harmless)
 })

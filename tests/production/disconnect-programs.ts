@@ -193,14 +193,14 @@ export const disconnectPrograms: readonly ProductionProgram[] = [
     },
   },
   {
-    title: 'Hono does not cancel a stream that it returns after the client has left',
+    title: 'Hono cancels a stream that it returns after the client has left',
     services: {
       web: hono(`await delay(500)
         state.isOpen = true
         return new Response(new ReadableStream({ cancel: () => { state.isOpen = false } }))`),
       api: leaveEarly,
     },
-    result: { isOpen: true },
+    result: { isOpen: false },
   },
   {
     title: 'a client loses the chunks that it had not read when the connection broke',

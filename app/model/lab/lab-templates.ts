@@ -82,7 +82,7 @@ await channel.assertQueue('orders', { durable: true })
 const app = new Hono()
 
 app.post('/orders', async (c) => {
-  const { id, item } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, item } = ((await c.req.json().catch(() => null)) ?? {}) as Record<string, unknown>
   if (typeof id !== 'string' || typeof item !== 'string') {
     return c.text('An order needs an id and an item.', 400)
   }

@@ -50,7 +50,7 @@ export const bundledPackages: readonly BundledPackage[] = [
       ...['etag', 'http-exception', 'jwt', 'logger', 'request-id', 'timeout', 'validator'],
       ...['accepts', 'body-limit', 'csrf', 'html', 'ip-restriction', 'language', 'method-override'],
       ...['powered-by', 'pretty-json', 'route', 'secure-headers', 'timing', 'trailing-slash'],
-      'streaming',
+      ...['mount', 'streaming'],
     ],
   },
   { name: 'jose', subpaths: ['errors'] },

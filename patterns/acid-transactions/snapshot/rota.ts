@@ -43,7 +43,7 @@ function leave({ name, shift }: LeaveRequest): Promise<'go' | 'stay'> {
 const app = new Hono()
 
 app.post('/leaves', async (c) => {
-  const { name, shift } = (await c.req.json().catch(() => null)) ?? {}
+  const { name, shift } = (await c.req.json<LeaveRequest>().catch(() => null)) ?? {}
   if (typeof name !== 'string' || typeof shift !== 'string') {
     return c.json({ error: 'A request needs a name and a shift.' }, 400)
   }

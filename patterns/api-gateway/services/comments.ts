@@ -15,6 +15,8 @@ await db.migrate(`
   ${sampleComments}`)
 
 const app = createService()
+type CommentBody = { videoId: string; text: string; revision: number }
+
 const isId = (value: unknown) => typeof value === 'string' && /^[\w-]{1,64}$/.test(value)
 const isText = (value: unknown) => typeof value === 'string' && /^[^\0]{1,2000}$/.test(value)
 const isRevision = (value: number) => Number.isInteger(value) && value > 0 && value < 2 ** 31
@@ -44,8 +46,8 @@ app.get('/comments/:id/next', async (c) => {
 // overwrite a newer edit.
 app.put('/comments/:id', async (c) => {
   const id = c.req.param('id')
-  const body = await c.req.json().catch(() => null)
-  if (!isId(body?.videoId) || !isText(body.text) || !isRevision(body.revision))
+  const body = await c.req.json<CommentBody>().catch(() => null)
+  if (!body || !isId(body.videoId) || !isText(body.text) || !isRevision(body.revision))
     return c.json({ error: 'Expected videoId, text (1 to 2,000 characters), and revision' }, 400)
   const { rowCount } = await db.query(
     `insert into comments as stored (id, video_id, author, text, revision)

@@ -33,7 +33,8 @@ app.get('/products/:sku', async (c) => {
 })
 
 app.put('/products/:sku', async (c) => {
-  const { name, priceCents } = (await c.req.json().catch(() => null)) ?? {}
+  const input = (await c.req.json().catch(() => null)) ?? {}
+  const { name, priceCents } = input as { name: string; priceCents: number }
   const hasName = typeof name === 'string' && /^[^\0]{1,200}$/.test(name)
   const hasPrice = Number.isInteger(priceCents) && priceCents > 0 && priceCents < 2 ** 31
   if (!hasName || !hasPrice) return c.json({ error: 'The product is invalid' }, 400)

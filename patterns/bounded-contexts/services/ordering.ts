@@ -43,7 +43,8 @@ const app = new Hono()
 // A real checkout also authenticates the customer, confirms the
 // price that they saw, and reserves the stock.
 app.post('/orders', async (c) => {
-  const { id, sku, quantity } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { id, sku, quantity } = body as { id: string; sku: string; quantity: number }
   const hasNames = [id, sku].every((it) => typeof it === 'string' && /^[\w-]{1,64}$/.test(it))
   const hasQuantity = Number.isInteger(quantity) && quantity > 0 && quantity < 2 ** 31
   if (!hasNames || !hasQuantity) return c.json({ error: 'The order is invalid' }, 400)

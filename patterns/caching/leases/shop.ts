@@ -49,7 +49,7 @@ app.get('/products/:id{[0-9]+}', async (c) => {
 
 // In production, also authorize the merchant.
 app.put('/products/:id{[0-9]+}', async (c) => {
-  const { priceCents } = (await c.req.json().catch(() => null)) ?? {}
+  const { priceCents } = ((await c.req.json().catch(() => null)) ?? {}) as { priceCents: number }
   const isValid = Number.isInteger(priceCents) && priceCents > 0 && priceCents < 2 ** 31
   if (!isValid) return c.text('The price is invalid', 400)
   return c.json(await writePrice(Number(c.req.param('id')), priceCents))

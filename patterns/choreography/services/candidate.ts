@@ -26,7 +26,7 @@ const app = new Hono()
 // The row also serves as the outbox entry for its event. A
 // client can safely repeat the request with the same ID.
 app.post('/candidates', async (c) => {
-  const { id, ...form } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, ...form } = ((await c.req.json().catch(() => null)) ?? {}) as Record<string, unknown>
   const hasResume = typeof form.resume === 'string' || form.version !== 1
   const hasId = typeof id === 'string' && /^[\w-]{1,64}$/.test(id)
   const hasEmail = typeof form.email === 'string' && /^\S{1,64}@\S{1,255}$/.test(form.email)

@@ -35,7 +35,7 @@ const app = new Hono()
 
 app.post('/checkouts', async (c) => {
   // One client's invalid orders must not count as failed calls.
-  const order = await c.req.json().catch(() => null)
+  const order = await c.req.json<Order>().catch(() => null)
   const hasId = typeof order?.id === 'string' && /^[\w-]{1,64}$/.test(order.id)
   if (!hasId || !Number.isInteger(order.amount) || order.amount < 1) {
     return c.json({ error: 'An order needs an id and a positive amount.' }, 400)

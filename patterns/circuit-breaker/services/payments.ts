@@ -15,7 +15,7 @@ const app = new Hono()
 // a repeated call only by its idempotency key.
 app.post('/charges', async (c) => {
   if (performance.now() < readyAtMs) return c.json({ error: 'Payments is starting.' }, 503)
-  const order = await c.req.json().catch(() => null)
+  const order = await c.req.json<{ id: string; amount: number }>().catch(() => null)
   if (typeof order?.id !== 'string') return c.json({ error: 'A charge needs an id.' }, 400)
   if (order.amount > cardLimit) return c.json({ paid: false, receipt: null }, 402)
   const key = c.req.header('idempotency-key') ?? `none-${receiptsByKey.size}`

@@ -24,10 +24,8 @@ const app = new Hono()
 // The change and its event commit together, with a unique version.
 app.put('/courses/:id', async (c) => {
   const id = c.req.param('id')
-  const { topic, title, price } = (await c.req.json().catch(() => null)) ?? {}
-  const hasTexts = [topic, title].every(
-    (text) => typeof text === 'string' && /^.{1,200}$/.test(text),
-  )
+  const { topic, title, price } = ((await c.req.json().catch(() => null)) ?? {}) as Course
+  const hasTexts = [topic, title].every((it) => typeof it === 'string' && /^.{1,200}$/.test(it))
   if (!hasTexts || !Number.isInteger(price) || price < 0)
     return c.text('Send a topic and a title of 1 to 200 characters, and an integer price.', 400)
   await transaction(async (client) => {

@@ -21,7 +21,8 @@ const app = new Hono()
 
 // The client chooses the ID, so a repeated request stores one review.
 app.post('/reviews', async (c) => {
-  const { id, courseId, stars } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { id, courseId, stars } = body as { id: string; courseId: string; stars: number }
   const hasIds = [id, courseId].every((text) => typeof text === 'string' && /^.{1,200}$/.test(text))
   if (!hasIds || ![1, 2, 3, 4, 5].includes(stars))
     return c.text('Send an id, a courseId, and 1 to 5 stars.', 400)

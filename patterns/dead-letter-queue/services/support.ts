@@ -13,7 +13,7 @@ const app = new Hono()
 // postal codes by order ID. Require a login for this route, and
 // alert when `orders.dead` is not empty.
 app.post('/redrives', async (c) => {
-  const request = await c.req.json().catch(() => null)
+  const request = await c.req.json<{ postalCodes?: Record<string, string> }>().catch(() => null)
   const postalCodes = request?.postalCodes ?? {}
   if (!request || typeof postalCodes !== 'object' || !Object.values(postalCodes).every(isText))
     return c.json({ error: 'Send JSON in which each postal code is a string.' }, 400)

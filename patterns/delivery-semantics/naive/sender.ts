@@ -14,14 +14,14 @@ async function send(queue: string, message: Vote | Charge): Promise<void> {
 const app = new Hono()
 
 app.post('/votes', async (c) => {
-  const vote = await c.req.json().catch(() => null)
+  const vote = await c.req.json<Vote>().catch(() => null)
   if (!isVote(vote)) return c.json({ error: 'The vote is invalid.' }, 400)
   await send('votes', vote)
   return c.json({ accepted: vote.id }, 202)
 })
 
 app.post('/charges', async (c) => {
-  const charge = await c.req.json().catch(() => null)
+  const charge = await c.req.json<Charge>().catch(() => null)
   if (!isCharge(charge)) return c.json({ error: 'The charge is invalid.' }, 400)
   await send('charges', charge)
   return c.json({ accepted: charge.id }, 202)

@@ -31,7 +31,7 @@ app.get('/customers/:id', async (c) => {
 // crash cannot separate the change from the need to publish it.
 app.put('/customers/:id/mobile', async (c) => {
   const id = readId(c)
-  const mobile = (await c.req.json().catch(() => null))?.mobile
+  const mobile = (await c.req.json<{ mobile: unknown }>().catch(() => null))?.mobile
   if (typeof mobile !== 'string' || !/^.{1,32}$/.test(mobile)) return c.text('Send a number.', 400)
   const updated = await pool.query(
     `update customers set mobile = $2, version = version + 1, trace = $3 where id = $1

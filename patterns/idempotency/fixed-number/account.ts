@@ -17,7 +17,7 @@ app.get('/balance', async (c) => {
 // Setting a value is idempotent, but it overwrites any change
 // that was made after the caller read the balance.
 app.put('/balance', async (c) => {
-  const { account, balance } = await c.req.json()
+  const { account, balance } = await c.req.json<{ account: string; balance: number }>()
   if (!Number.isInteger(balance)) throw reject(400, 'The balance must be an integer.')
   await pool.query('update accounts set balance = $2 where id = $1', [account, balance])
   return c.json({ balance })

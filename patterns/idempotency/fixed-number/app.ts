@@ -9,7 +9,8 @@ const app = new Hono()
 // The app sends no key. It computes the new balance itself, so a
 // retry of the PUT request writes the same value again.
 app.post('/top-ups', async (c) => {
-  const { account, amount } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { account, amount } = body as { account: string; amount: number }
   const current = await retry(() =>
     fetch(`${url}?${new URLSearchParams({ account })}`, {
       signal: AbortSignal.timeout(knob('timeoutMs')),

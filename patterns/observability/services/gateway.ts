@@ -13,7 +13,8 @@ const app = new Hono()
 // `traceparent` header, so the spans and log lines of all
 // services get the same trace ID.
 app.post('/checkouts', traceRequest({ isPublic: true }), measureRequest, async (c) => {
-  const { orderId, userId, sku } = (await c.req.json().catch(() => null)) ?? {}
+  const input = (await c.req.json().catch(() => null)) ?? {}
+  const { orderId, userId, sku } = input as Record<string, unknown>
   if (typeof orderId !== 'string' || typeof userId !== 'string' || !Number.isInteger(sku)) {
     return c.json({ error: 'Send orderId and userId as strings, and sku as an integer.' }, 400)
   }

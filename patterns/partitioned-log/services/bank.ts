@@ -8,7 +8,7 @@ const app = new Hono()
 
 // For durability, give the topic 3 replicas and min.insync.replicas=2.
 app.post('/movements', async (c) => {
-  const movements: Movement[] = (await c.req.json().catch(() => null))?.movements
+  const movements = (await c.req.json<{ movements: Movement[] }>().catch(() => null))?.movements
   if (!Array.isArray(movements) || !movements.every(isMovement))
     return c.text('Send movements, each with an id, account, kind, amount, and branch.', 400)
   // The hash of the key selects the partition, so all records

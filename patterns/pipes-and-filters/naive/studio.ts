@@ -4,6 +4,7 @@ import { Hono } from 'hono'
 import { metric } from 'orrery'
 import { publish } from './lib/messaging.ts'
 import { startWorker } from './lib/monolith.ts'
+import type { Video } from './lib/pipeline.ts'
 import { usePipes } from './lib/topology.ts'
 
 usePipes('jobs')
@@ -11,7 +12,7 @@ usePipes('jobs')
 const app = new Hono()
 
 app.post('/videos', async (c) => {
-  const { videoId, audio } = (await c.req.json().catch(() => null)) ?? {}
+  const { videoId, audio } = (await c.req.json<Video>().catch(() => null)) ?? {}
   if (typeof videoId !== 'string' || videoId.length > 64 || typeof audio !== 'string')
     return c.text('Send videoId (at most 64 characters) and audio as strings.', 400)
   try {

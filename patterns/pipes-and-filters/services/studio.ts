@@ -23,7 +23,7 @@ const app = new Hono()
 // a timeout does not create a second video. Other content needs
 // another ID, or the publisher could mix the results of both.
 app.post('/videos', async (c) => {
-  const { videoId, audio } = (await c.req.json().catch(() => null)) ?? {}
+  const { videoId, audio } = (await c.req.json<Video>().catch(() => null)) ?? {}
   if (typeof videoId !== 'string' || videoId.length > 64 || typeof audio !== 'string')
     return c.text('Send videoId (at most 64 characters) and audio as strings.', 400)
   try {

@@ -14,7 +14,7 @@ const app = new Hono()
 // and records that the product's document must be updated.
 app.put('/prices/:id', async (c) => {
   const id = Number(c.req.param('id'))
-  const { price } = (await c.req.json().catch(() => null)) ?? {}
+  const { price } = ((await c.req.json().catch(() => null)) ?? {}) as { price: number }
   const isValid = Number.isInteger(price) && price > 0 && price < 2 ** 31
   if (!isValid) return c.json({ error: 'The price is invalid.' }, 400)
   const isUpdated = await transaction(async (client) => {

@@ -61,7 +61,7 @@ async function callInventory(order: Order, signal: AbortSignal): Promise<object>
 const app = new Hono()
 
 app.post('/orders', async (c) => {
-  const order = await c.req.json().catch(() => null)
+  const order = await c.req.json<Order>().catch(() => null)
   if (typeof order?.id !== 'string' || typeof order.item !== 'string') {
     return c.json({ error: 'An order needs an id and an item.' }, 400)
   }

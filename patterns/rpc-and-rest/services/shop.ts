@@ -50,7 +50,7 @@ app.onError((error, c) => {
 // In production, take the account from the user's session and the
 // amount from the cart, and show the revenue only to the staff.
 async function readOrder(c: Context): Promise<Order> {
-  const { id, account, cents } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, account, cents } = ((await c.req.json().catch(() => null)) ?? {}) as Order
   const hasNumbers = [account, cents].every((it) => Number.isInteger(it) && it > 0 && it < 2 ** 32)
   if (typeof id === 'string' && hasNumbers) return { id, account, cents }
   throw new HTTPException(400, { message: 'Send an ID, an account, and an amount in cents.' })

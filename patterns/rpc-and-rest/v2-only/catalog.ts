@@ -79,7 +79,8 @@ const isText = (value: unknown): boolean =>
   typeof value === 'string' && /^[^\0]{1,200}$/.test(value)
 
 async function readFields(c: Context): Promise<unknown[]> {
-  const { title, year, genre } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { title, year, genre } = body as { title: string; year: number; genre: string }
   const isYear = Number.isInteger(year) && year >= 1000 && year <= 9999
   if (isText(title) && isYear && isText(genre)) return [title, year, genre]
   const message = 'Send a four-digit year, and a title and a genre of 1 to 200 characters.'

@@ -40,7 +40,7 @@ const app = new Hono()
 // A client can repeat the request to read the status. In
 // production, authenticate the customer and look up the price.
 app.post('/purchases', async (c) => {
-  const { id, customer, seat, price } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, customer, seat, price } = ((await c.req.json().catch(() => null)) ?? {}) as Purchase
   const hasNames = [id, customer, seat].every(isName)
   if (!hasNames || !Number.isInteger(price) || price < 1 || price >= 2 ** 31)
     return c.json({ error: 'Send an id, a customer, a seat, and a positive price.' }, 400)

@@ -42,7 +42,8 @@ const app = new Hono()
 // Only a local variable records the progress, so a crash or an
 // error abandons the saga.
 app.post('/purchases', async (c) => {
-  const { id, customer, seat, price } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { id, customer, seat, price } = body as Record<string, unknown>
   let state = 'createOrder'
   while (state !== 'confirmed' && state !== 'rejected') {
     state = await send(steps[state]!, { id, customer, seat, price })

@@ -2,7 +2,7 @@ import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
 import { db } from 'orrery'
 import { pool } from './lib/database.ts'
-import { isPurchase } from './lib/validation.ts'
+import { isPurchase, type Purchase } from './lib/validation.ts'
 
 const { BILLING_URL, EMAIL_URL, ORDER_URL, RESERVATION_URL, SECURITY_URL } = process.env
 
@@ -96,7 +96,7 @@ const app = new Hono()
 // the request to learn the outcome. In production, authenticate
 // the customer and look up the price.
 app.post('/purchases', async (c) => {
-  const { id, customer, seat, price } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, customer, seat, price } = (await c.req.json<Purchase>().catch(() => null)) ?? {}
   const purchase = { id, customer, seat, price }
   if (!isPurchase(purchase)) return c.json({ error: 'The purchase is invalid.' }, 400)
   const created = await pool.query<Saga>(

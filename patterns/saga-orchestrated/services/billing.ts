@@ -19,7 +19,7 @@ const app = new Hono()
 // The purchase ID is the idempotency key. Only the command that
 // inserts the row holds funds, and a repetition reads its result.
 app.post('/authorize', async (c) => {
-  const { id, customer, price } = await c.req.json()
+  const { id, customer, price } = await c.req.json<Record<string, unknown>>()
   await transaction(async (client) => {
     const inserted = await client.query(
       `insert into payments (id, customer, amount, status)
@@ -42,7 +42,7 @@ app.post('/authorize', async (c) => {
 })
 
 app.post('/capture', async (c) => {
-  const { id } = await c.req.json()
+  const { id } = await c.req.json<{ id: string }>()
   const captured = await pool.query(
     `update payments set status = 'captured'
      where id = $1 and status in ('authorized', 'captured')`,
@@ -55,7 +55,7 @@ app.post('/capture', async (c) => {
 // This is the compensation. It keeps the row, so that a delayed
 // copy of authorize cannot hold the funds again.
 app.post('/release', async (c) => {
-  const { id } = await c.req.json()
+  const { id } = await c.req.json<{ id: string }>()
   await transaction(async (client) => {
     const released = await client.query(
       `update payments set status = 'released'

@@ -16,7 +16,7 @@ const app = new Hono()
 // The status pending tells readers that a saga can still cancel
 // this order.
 app.post('/create', async (c) => {
-  const { id, customer, seat } = await c.req.json()
+  const { id, customer, seat } = await c.req.json<{ id: string; customer: string; seat: string }>()
   await pool.query(
     `insert into orders (id, customer, seat, status)
      values ($1, $2, $3, 'pending') on conflict do nothing`,
@@ -26,7 +26,7 @@ app.post('/create', async (c) => {
 })
 
 app.post('/confirm', async (c) => {
-  const { id } = await c.req.json()
+  const { id } = await c.req.json<{ id: string }>()
   await pool.query(`update orders set status = 'confirmed' where id = $1`, [id])
   return c.body(null, 204)
 })
@@ -34,7 +34,7 @@ app.post('/confirm', async (c) => {
 // This is the compensation. If it deleted the row, a delayed copy
 // of create would open the order again.
 app.post('/cancel', async (c) => {
-  const { id } = await c.req.json()
+  const { id } = await c.req.json<{ id: string }>()
   await pool.query(`update orders set status = 'canceled' where id = $1`, [id])
   return c.body(null, 204)
 })

@@ -10,7 +10,7 @@ const app = new Hono()
 // The website and the box office both reserve seats here. The
 // first purchase keeps the seat, so a retry gets the same answer.
 app.post('/reserve', async (c) => {
-  const { id, seat } = await c.req.json()
+  const { id, seat } = await c.req.json<{ id: string; seat: string }>()
   await pool.query(
     `insert into seats (seat, holder) values ($1, $2)
      on conflict do nothing`,

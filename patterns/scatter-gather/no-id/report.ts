@@ -32,7 +32,7 @@ const app = new Hono()
 
 // The client chooses the ID, so it can repeat a failed request without creating a second report.
 app.post('/reports', async (c) => {
-  const { id } = (await c.req.json().catch(() => null)) ?? {}
+  const { id } = (await c.req.json<{ id: unknown }>().catch(() => null)) ?? {}
   if (typeof id !== 'string' || id === '') return c.text('id must be a non-empty string.', 400)
   await pool.query(
     `insert into reports (id, vendors) values ($1, to_jsonb($2::text[]))

@@ -9,7 +9,7 @@ await db.migrate(`${addressTables};
 const app = createAddressApi()
 
 app.put('/addresses/:id', async (c) => {
-  const { address } = await c.req.json()
+  const { address } = await c.req.json<{ address: string }>()
   const row = await saveIfWritable(c.req.param('id'), address)
   if (!row) return c.json({ error: 'Try again shortly.' }, 503)
   return c.json({ address })

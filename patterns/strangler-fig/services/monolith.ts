@@ -14,7 +14,7 @@ app.get('/products', (c) => c.json(products))
 
 // The write gate, `is_writable`, is open in at most one system.
 app.put('/addresses/:id', async (c) => {
-  const { address } = await c.req.json()
+  const { address } = await c.req.json<{ address: string }>()
   const row = await saveIfWritable(c.req.param('id'), address)
   if (!row) return c.json({ error: 'Try again shortly.' }, 503)
   // This is the dual write. The save has committed, so it succeeds

@@ -10,7 +10,7 @@ const app = new Hono()
 
 // A cutover to a misspelled system would stop all saves.
 app.use(async (c, next) => {
-  const { from, to } = (await c.req.json().catch(() => null)) ?? {}
+  const { from, to } = ((await c.req.json().catch(() => null)) ?? {}) as Record<string, unknown>
   const systems = ['monolith', 'addresses']
   if (systems.every((system) => system === from || system === to)) return next()
   return c.json({ error: 'Move from monolith to addresses, or back.' }, 400)
@@ -19,7 +19,7 @@ app.use(async (c, next) => {
 // The backfill starts after ID 0, so it assumes positive IDs.
 // The pauses between batches limit the load on the databases.
 app.post('/backfill', async (c) => {
-  const { from, to } = await c.req.json()
+  const { from, to } = await c.req.json<{ from: string; to: string }>()
   let rows = await readRows(from, 'limit=10')
   while (rows.length > 0) {
     await writeRows(to, rows)
@@ -32,7 +32,7 @@ app.post('/backfill', async (c) => {
 // A rollback is a cutover in the opposite direction. Both systems
 // must be up, so it cannot replace a new service that is down.
 app.post('/cutover', async (c) => {
-  const { from, to } = await c.req.json()
+  const { from, to } = await c.req.json<{ from: string; to: string }>()
   await setWritable(from, false)
   await reconcile(from, to)
   await pool.query(`update gateway.routes set service = $1 where feature = 'addresses'`, [to])

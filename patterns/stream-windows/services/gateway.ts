@@ -14,7 +14,7 @@ const producer = kafka.producer()
 const app = new Hono()
 
 app.post('/events', async (c) => {
-  const event = parseEvent(await c.req.json().catch(() => null))
+  const event = parseEvent(await c.req.json<Record<string, unknown>>().catch(() => null))
   if (!event) return c.text('Send a heartbeat or a spike with an integer atMs.', 400)
   // The sensor sets the event time, and the gateway adds its own.
   const value = JSON.stringify({ ...event, receivedAtMs: Date.now() - epochMs })

@@ -21,7 +21,7 @@ app.onError(handleError)
 // A later change to the order must append its event to the array
 // in the same write, with a new event ID.
 app.post('/orders', async (c) => {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   const order = { id, item, quantity }
   const event = { messageId: crypto.randomUUID(), topic: 'order.created', payload: order }
   const document = { ...order, outbox: [event] }

@@ -16,7 +16,7 @@ const app = new Hono()
 app.onError(handleError)
 
 app.post('/orders', async (c) => {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   await pool.query(
     `insert into orders (id, item, quantity)
      values ($1, $2, $3)`,

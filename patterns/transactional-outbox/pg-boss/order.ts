@@ -1,7 +1,7 @@
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
 import { db, knob } from 'orrery'
-import PgBoss from 'pg-boss'
+import { type Db, getConstructionPlans, PgBoss } from 'pg-boss'
 import { pool, transaction } from './lib/database.ts'
 import { handleError } from './lib/errors.ts'
 import { publish } from './lib/messaging.ts'
@@ -12,25 +12,27 @@ await db.migrate(`
     item text not null,
     quantity integer not null check (quantity > 0)
   )`)
-await db.migrate(PgBoss.getConstructionPlans('pgboss'))
-await db.migrate(`select pgboss.create_queue('outbox', '{ "policy": "standard" }')`)
+await db.migrate(getConstructionPlans('pgboss'))
 
 // A job that a crashed relay had fetched is retried only after it
-// expires and maintenance runs. The defaults for these are 15
-// minutes and 2 minutes, and the retry limit is 2.
+// expires and the monitor runs. The defaults for these are 15
+// minutes and 1 minute, and the retry limit is 2.
 const boss = new PgBoss({
   db: { executeSql: (text, values) => pool.query(text, values) },
-  maintenanceIntervalSeconds: 1,
-  expireInSeconds: 2,
-  // The retries cover an outage of at least one day. Alert on
-  // jobs in the state "failed", which are not retried.
-  retryLimit: 86_400,
-  retryDelay: 1,
+  superviseIntervalSeconds: 1,
+  monitorIntervalSeconds: 1,
   migrate: false,
   schedule: false,
 })
 boss.on('error', console.error)
 await boss.start()
+await boss.createQueue('outbox', {
+  expireInSeconds: 2,
+  // The retries cover an outage of at least one day. Alert on
+  // jobs in the state "failed", which are not retried.
+  retryLimit: 86_400,
+  retryDelay: 1,
+})
 
 const app = new Hono()
 app.onError(handleError)
@@ -39,7 +41,7 @@ app.onError(handleError)
 // commit or neither does. The handler does not use the broker, so
 // it accepts orders while the broker is down.
 app.post('/orders', async (c) => {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   await transaction(async (client) => {
     await client.query(
       `insert into orders (id, item, quantity)
@@ -48,29 +50,20 @@ app.post('/orders', async (c) => {
     )
     // The db option inserts the job in this transaction. Without
     // it, the job would commit on another connection.
-    const tx: PgBoss.Db = { executeSql: (text, values) => client.query(text, values) }
-    const jobId = await boss.send('outbox', { id, item, quantity }, { db: tx })
-    if (jobId === null) throw new Error('The outbox queue does not exist.')
+    const tx: Db = { executeSql: (text, values) => client.query(text, values) }
+    await boss.send('outbox', { id, item, quantity }, { db: tx })
   })
   return c.json({ id }, 201)
 })
 
-// boss.work() could run this loop, but in version 10 it does not
-// await complete(), so a database error there is unhandled.
-// fetch() selects the oldest jobs, but in no particular order.
-async function relay(): Promise<void> {
-  for (const { id, data } of await boss.fetch('outbox', { batchSize: 50 })) {
+// pg-boss polls at most twice per second. It completes the batch
+// when the handler returns, and retries all of it after an error.
+const pollingIntervalSeconds = Math.max(0.5, knob('pollMs') / 1000)
+await boss.work('outbox', { batchSize: 50, pollingIntervalSeconds }, async (jobs) => {
+  for (const { id, data } of jobs) {
     // A job keeps its ID across retries, so it is the message ID.
     await publish('orders', 'order.created', data, { messageId: id })
-    await boss.complete('outbox', id)
   }
-}
-
-// Like work(), the loop polls at most twice per second.
-async function poll(): Promise<void> {
-  await relay().catch((error) => console.warn(`The relay failed: ${error}`))
-  setTimeout(poll, Math.max(500, knob('pollMs')))
-}
+})
 
 serve({ fetch: app.fetch, port: Number(process.env.PORT) })
-void poll()

@@ -16,7 +16,7 @@ const app = new Hono()
 app.onError(handleError)
 
 app.post('/orders', async (c) => {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   await publish('orders', 'order.created', { id, item, quantity }, { messageId: `order-${id}` })
   // The event is published. If the process crashes here or the
   // insert fails, shipping ships an order that does not exist.

@@ -86,16 +86,17 @@ export function addDefaultResponseHeaders(
   // The service can also have a server of `node:http`, which sends its own defaults.
   if ('connection' in message.headers && 'date' in message.headers) return message
   const headers = { ...message.headers, ...(canHaveBody && message[untracedHeaders]) }
+  const hasLength = (message.body ?? message.bodyBase64 ?? headers['content-length']) !== undefined
+  const hasBody = hasLength || 'transfer-encoding' in headers
   // The server writes its own spelling of the type if the handler has set no header.
   const isPlain = headers['content-type'] === standardType && Object.keys(headers).length === 1
-  if (!message.isUntyped && (isPlain || !('content-type' in headers)))
+  if (!message.isUntyped && (isPlain || (hasBody && !('content-type' in headers))))
     headers['content-type'] = serverType
   headers.date ??= formatDate(nowUs)
   if (!('connection' in headers)) {
     headers.connection = closes ? 'close' : keepAliveHeaders.connection
     if (!closes) headers['keep-alive'] ??= keepAliveHeaders['keep-alive']
   }
-  const hasLength = (message.body ?? message.bodyBase64 ?? headers['content-length']) !== undefined
   if (canHaveBody && !hasLength) headers['transfer-encoding'] ??= 'chunked'
   return { ...message, headers }
 }

@@ -5,7 +5,7 @@ import type { HttpRequestMessage } from '../../../model/trace/http-message-paylo
 import { findBodySource } from '../../engine/rpc/body-types.ts'
 import { StreamedRequestBody } from '../../engine/rpc/streamed-messages.ts'
 import { AbortController } from '../globals/abort.ts'
-import { BodyStream, wasBodyAccessed } from '../globals/http-body.ts'
+import { BodyStream } from '../globals/http-body.ts'
 import { createCodedError } from '../globals/node-errors.ts'
 import { Request, setSignalFactory } from '../globals/request.ts'
 import { createBodyReadable, divideLargeBody } from './body-streams.ts'
@@ -13,10 +13,6 @@ import { type SdkCallSite, warnAtCallSite } from './call-site.ts'
 import { receiveMessage } from './http-messages.ts'
 import { addImplicitHeaders } from './http-protocol-rules.ts'
 import { createIncomingMessage } from './incoming-message.ts'
-
-const lateSignalWarning =
-  'the client disconnected before the handler first used the signal or the body of its request. ' +
-  'As with @hono/node-server, the signal then never aborts. Read it when the handler starts.'
 
 const realTimeWarning =
   'request.signal aborts only in the simulation. On this host, a handler does not learn that its ' +
@@ -29,7 +25,6 @@ export class IncomingConnection {
   #request: Request | null = null
   #controller: AbortController | null = null
   #streamedBody: StreamedRequestBody | null = null
-  #wasCloseMissed = false
 
   /** `site` is the call of `serve`. */
   createRequest(site: SdkCallSite, message: HttpRequestMessage, detectsClose: boolean): Request {
@@ -49,7 +44,6 @@ export class IncomingConnection {
     this.#request = new Request(url, { method, headers, body, duplex: 'half' })
     setSignalFactory(this.#request, () => {
       if (!detectsClose) warnAtCallSite(site, 'signal', () => realTimeWarning)
-      if (this.#wasCloseMissed) warnAtCallSite(site, 'signal', () => lateSignalWarning)
       this.#controller ??= new AbortController()
       return this.#controller.signal
     })
@@ -58,16 +52,10 @@ export class IncomingConnection {
 
   /** Aborts the request's signal because the client has gone. */
   close(): void {
-    const request = this.#request
     this.#streamedBody?.abort()
-    // The adapter creates the signal lazily, together with the body.
-    if (this.#controller === null && request !== null && !wasBodyAccessed(request)) {
-      this.#wasCloseMissed = true
-      return
-    }
     this.#controller ??= new AbortController()
     // The adapter's reason is a string, which depends on whether it has read the whole request.
-    const isRead = request?.bodyUsed === true
+    const isRead = this.#request?.bodyUsed === true
     this.#controller.abort(isRead ? 'Client connection prematurely closed.' : 'Error: aborted')
   }
 }

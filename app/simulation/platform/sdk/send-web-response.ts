@@ -28,17 +28,16 @@ export function sendWebResponse(
     warnAboutLimit(site, streamingWarning)
     return readWholeStream(body).then(encodeWhole)
   }
-  // The adapter cancels a stream when the connection closes, so it misses a client that has left.
-  if (stream.isTooLate) {
-    stream.abandon()
-    return stream.reply
-  }
   const reader = (isComplete ? ReadableStream.from([toBodyBytes(body)]) : body).getReader()
   let isAbandoned = false
   const abandon = (): void => {
     isAbandoned = true
     stream.abandon()
     reader.cancel().catch(ignore)
+  }
+  if (stream.isTooLate) {
+    abandon()
+    return stream.reply
   }
   const closeConnection = (error: unknown): void => {
     if (isAbandoned) return

@@ -39,7 +39,7 @@ export async function fetchPrice(purchase: Purchase): Promise<number> {
 
 /** Runs `sell`. A repeated purchase is confirmed without a second ticket. */
 export async function respond(c: Context, sell: Sell): Promise<Response> {
-  const { id, show } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, show } = (await c.req.json<Purchase>().catch(() => null)) ?? {}
   if (typeof id !== 'string' || typeof show !== 'string') {
     return c.json({ error: 'A purchase needs an id and a show.' }, 400)
   }

@@ -17,7 +17,7 @@ export async function respond(
   c: Context,
   apply: (transfer: Transfer) => Promise<void>,
 ): Promise<Response> {
-  const { id, from, to, amount } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, from, to, amount } = ((await c.req.json().catch(() => null)) ?? {}) as Transfer
   const hasNames = [id, from, to].every((value) => typeof value === 'string')
   if (!hasNames || !Number.isInteger(amount) || amount < 1 || amount > 1_000_000) {
     return c.json({ error: 'Send an id, from, to, and an amount from 1 to 1,000,000.' }, 400)

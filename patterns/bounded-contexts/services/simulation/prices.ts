@@ -16,7 +16,7 @@ app.get('/prices', async (c) => {
 })
 
 app.put('/prices', async (c) => {
-  const { sku, cents } = await c.req.json()
+  const { sku, cents } = await c.req.json<{ sku: string; cents: number }>()
   await db.query('update prices set cents = $2 where sku = $1', [sku, cents])
   return c.json({ sku, cents })
 })

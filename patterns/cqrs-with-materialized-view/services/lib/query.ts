@@ -15,7 +15,7 @@ export async function searchView({ topic, limit }: SearchQuery): Promise<SearchR
   return rows
 }
 
-export function parseQuery({ topic, limit = '10' }: Record<string, string>): SearchQuery {
+export function parseQuery({ topic, limit = '10' }: Partial<Record<string, string>>): SearchQuery {
   if (topic && /^[1-9]\d?$/.test(limit)) return { topic, limit: Number(limit) }
   throw new HTTPException(400, { message: 'Pass a topic, and optionally a limit from 1 to 99.' })
 }

@@ -24,7 +24,8 @@ const app = new Hono()
 // This is the command UpdateProductStock. The update locks the row,
 // so two buyers cannot both get the last item.
 app.post('/stock-updates', async (c) => {
-  const { id, product, change } = (await c.req.json().catch(() => null)) ?? {}
+  const body = (await c.req.json().catch(() => null)) ?? {}
+  const { id, product, change } = body as Record<string, unknown>
   if (typeof id !== 'string' || typeof product !== 'string' || !Number.isInteger(change))
     return c.text('Send an id, a product, and an integer change.', 400)
   await transaction(async (client) => {

@@ -14,11 +14,13 @@ await db.migrate(`
     postal_code text not null
   )`)
 
+type LabelRequest = { orderId: string; street: string; postalCode: string }
+
 const app = new Hono()
 
 // Requests with the same `Idempotency-Key` return the same label.
 app.post('/labels', async (c) => {
-  const { orderId, street, postalCode } = await c.req.json()
+  const { orderId, street, postalCode } = await c.req.json<LabelRequest>()
   // A rejected request does not use up its key.
   if (!postalCodes.has(postalCode)) return c.text('Unknown postal code', 422)
   // On a conflict, the update changes nothing, but the statement then returns the existing label.

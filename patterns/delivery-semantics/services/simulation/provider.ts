@@ -16,7 +16,7 @@ const app = new Hono()
 // A request with a known `Idempotency-Key` returns the original payment. A request without a key
 // always creates a new payment.
 app.post('/payments', async (c) => {
-  const { reference, amountCents } = await c.req.json()
+  const { reference, amountCents } = await c.req.json<{ reference: string; amountCents: number }>()
   const { rows } = await db.query(
     `insert into payments (id, reference, amount_cents, idempotency_key) values ($1, $2, $3, $4)
      on conflict (idempotency_key) do update set idempotency_key = excluded.idempotency_key

@@ -8,7 +8,7 @@ export function readId(c: Context): number {
 }
 
 export async function readPayment(c: Context): Promise<Payment> {
-  const { id, customer, amount } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, customer, amount } = ((await c.req.json().catch(() => null)) ?? {}) as Payment
   const areValid = [customer, amount].every((n) => Number.isInteger(n) && n > 0 && n < 2 ** 31)
   if (typeof id === 'string' && areValid) return { id, customer, amount }
   throw new HTTPException(400, { message: 'Send an id, a customer, and a positive amount.' })

@@ -8,7 +8,7 @@ const isName = (value: unknown): boolean => typeof value === 'string' && /^[\w-]
 
 /** The business rules, which depend on the account, judge the type and the amount. */
 export async function readCommand(c: Context): Promise<Command> {
-  const { id, account, type, amount } = (await c.req.json().catch(() => null)) ?? {}
+  const { id, account, type, amount } = ((await c.req.json().catch(() => null)) ?? {}) as Command
   if ([id, account, type].every(isName)) return { id, account, type, amount }
   throw reject('Send an ID, an account, and the type of the command')
 }

@@ -4,13 +4,16 @@ import amqp from 'amqplib'
 import { Hono } from 'hono'
 import { openChannel } from '../lib/broker.ts'
 
+type Route = { key: string; headers?: object }
+type RouteTest = Route & { type: string; bindings: Route[] }
+
 const app = new Hono()
 
 // Publishes one message to a queue with the given bindings. The tests share that queue, so they
 // must not overlap.
 let testChannel: ReturnType<typeof openChannel> | undefined
 app.post('/route-tests', async (c) => {
-  const { type, bindings, key, headers } = await c.req.json()
+  const { type, bindings, key, headers } = await c.req.json<RouteTest>()
   testChannel ??= openChannel().then(async (channel) => {
     await channel.assertQueue('matches', { exclusive: true, durable: false })
     await channel.consume('matches', () => {}, { noAck: true })

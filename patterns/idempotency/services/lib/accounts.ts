@@ -22,7 +22,7 @@ export const reject = (status: 400 | 404 | 409 | 422, error: string) =>
 // credential.
 export async function readTopUp(request: HonoRequest): Promise<TopUp> {
   const key = request.header('Idempotency-Key')
-  const { account, amount } = (await request.json().catch(() => null)) ?? {}
+  const { account, amount } = ((await request.json().catch(() => null)) ?? {}) as TopUp
   if (!key || key.length > 255) throw reject(400, 'Send a key of 1 to 255 characters.')
   if (typeof account !== 'string') throw reject(400, 'The account is missing.')
   if (!Number.isInteger(amount) || amount < 1 || amount > 1_000_000)

@@ -21,8 +21,9 @@ export async function createBaseTables(): Promise<void> {
     analyze courses, reviews`)
 }
 
-function requireInteger(name: string, value: number, max = 2 ** 31 - 1): number {
-  if (Number.isInteger(value) && value >= 1 && value <= max) return value
+function requireInteger(name: string, value: unknown, max = 2 ** 31 - 1): number {
+  const isInteger = typeof value === 'number' && Number.isInteger(value)
+  if (isInteger && value >= 1 && value <= max) return value
   throw new HTTPException(400, { message: `${name} must be an integer from 1 to ${max}.` })
 }
 
@@ -30,11 +31,11 @@ export function createReviewRoutes(write: Write): Hono {
   const routes = new Hono()
 
   routes.post('/', async (c) => {
-    const body = await c.req.json().catch(() => null)
+    const body = await c.req.json<Record<string, unknown>>().catch(() => null)
     const id = requireInteger('id', body?.id)
-    const course = requireInteger('course', body.course)
-    const stars = requireInteger('stars', body.stars, 5)
-    if (typeof body.comment !== 'string') return c.text('comment must be a string.', 400)
+    const course = requireInteger('course', body?.course)
+    const stars = requireInteger('stars', body?.stars, 5)
+    if (typeof body?.comment !== 'string') return c.text('comment must be a string.', 400)
     // The client chooses the ID, so a repeated request stores one
     // review. The update changes nothing, and it matches a row only if
     // the course and the comment agree. The stars may have been edited.
@@ -55,7 +56,7 @@ export function createReviewRoutes(write: Write): Hono {
 
   routes.patch('/:id', async (c) => {
     const id = requireInteger('id', Number(c.req.param('id')))
-    const body = await c.req.json().catch(() => null)
+    const body = await c.req.json<Record<string, unknown>>().catch(() => null)
     const stars = requireInteger('stars', body?.stars, 5)
     await write(async (client) => {
       const updated = await client.query('update reviews set stars = $2 where id = $1', [id, stars])

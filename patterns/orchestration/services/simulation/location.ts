@@ -15,7 +15,7 @@ const regions: Record<string, string> = { US: 'americas', DE: 'europe', FR: 'eur
 const app = new Hono()
 
 app.post('/assign', async (c) => {
-  const { workflowId, country } = await c.req.json()
+  const { workflowId, country } = await c.req.json<{ workflowId: string; country: string }>()
   await sleep(40) // This delay models the service's latency.
   const region = regions[country]
   // Missing configuration fails every attempt until it is added.

@@ -13,7 +13,7 @@ const app = new Hono()
 // The service queues one email for each workflow. The lab does
 // not model the delivery of that email.
 app.post('/welcome', async (c) => {
-  const { workflowId, email } = await c.req.json()
+  const { workflowId, email } = await c.req.json<{ workflowId: string; email: string }>()
   await sleep(15) // This delay models the service's latency.
   // The primary key turns a repeated command into a no-op.
   await db.query(

@@ -15,7 +15,7 @@ const popularFilms: Record<string, string> = { US: 'The General', DE: 'Metropoli
 const app = new Hono()
 
 app.post('/suggest', async (c) => {
-  const { workflowId, country } = await c.req.json()
+  const { workflowId, country } = await c.req.json<{ workflowId: string; country: string }>()
   await sleep(60) // This delay models the service's latency.
   await db.query(
     'insert into suggestions (workflow_id, country, film) values ($1, $2, $3) on conflict do nothing',

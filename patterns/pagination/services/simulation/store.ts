@@ -21,7 +21,8 @@ export async function setUpStore(app: Hono): Promise<void> {
 
   // The unique reference keeps a repeated request from adding a row.
   app.post('/payments', async (c) => {
-    const { amount, reference } = (await c.req.json().catch(() => null)) ?? {}
+    const body = (await c.req.json().catch(() => null)) ?? {}
+    const { amount, reference } = body as Record<string, unknown>
     if (!isInteger(amount) || amount === 0 || typeof reference !== 'string') {
       return c.text('Send a positive integer as amount, and a string as reference.', 400)
     }

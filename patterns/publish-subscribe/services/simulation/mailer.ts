@@ -9,7 +9,7 @@ await db.migrate(`
 const app = new Hono()
 
 app.post('/emails', async (c) => {
-  const { recipient, orderId } = await c.req.json()
+  const { recipient, orderId } = await c.req.json<{ recipient: string; orderId: string }>()
   await sleep(40) // This is the provider's response time.
   await db.query(
     `insert into emails (idempotency_key, recipient, order_id) values ($1, $2, $3)

@@ -10,7 +10,7 @@ export function getCustomerId(c: Context): string {
 }
 
 export async function readBody(c: Context): Promise<Record<string, unknown>> {
-  const body = await c.req.json().catch(() => null)
+  const body = await c.req.json<Record<string, unknown>>().catch(() => null)
   if (typeof body === 'object' && body !== null) return body
   throw new HTTPException(400, { message: 'The body must be a JSON object.' })
 }

@@ -14,7 +14,7 @@ await db.migrate(`
 const app = new Hono()
 
 app.post('/emails', async (c) => {
-  const { to, text } = await c.req.json()
+  const { to, text } = await c.req.json<{ to: string; text: string }>()
   await sleep(80)
   const insert = `insert into emails (idempotency_key, recipient, text)
     values ($1, $2, $3) on conflict do nothing`

@@ -1,3 +1,5 @@
+export type Purchase = { id: string; customer: string; seat: string; price: number }
+
 const isName = (value: unknown): boolean => typeof value === 'string' && /^[\w-]{1,64}$/.test(value)
 
 // A step that an invalid value breaks would be retried forever.

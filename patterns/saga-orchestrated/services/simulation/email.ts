@@ -10,7 +10,7 @@ await db.migrate('create table emails (id text primary key, recipient text not n
 const app = new Hono()
 
 app.post('/send', async (c) => {
-  const { id, customer } = await c.req.json()
+  const { id, customer } = await c.req.json<{ id: string; customer: string }>()
   await sleep(80)
   const insert = 'insert into emails (id, recipient) values ($1, $2) on conflict do nothing'
   await db.query(insert, [id, customer])

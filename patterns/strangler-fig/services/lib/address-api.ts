@@ -24,7 +24,7 @@ async function validateRequest(c: Context, next: Next) {
   const id = c.req.param('id')!
   if (!/^[1-9]\d*$/.test(id) || Number(id) >= 2 ** 31) return c.notFound()
   if (c.req.method !== 'PUT') return next()
-  const address = (await c.req.json().catch(() => null))?.address
+  const address = (await c.req.json<{ address: unknown }>().catch(() => null))?.address
   if (typeof address === 'string' && /^[^\0]{1,500}$/.test(address)) return next()
   return c.json({ error: 'Send an address of 1 to 500 characters.' }, 400)
 }
@@ -62,7 +62,7 @@ export function createAddressApi(): Hono {
   })
 
   app.put('/internal/writable', async (c) => {
-    const { isWritable } = await c.req.json()
+    const { isWritable } = await c.req.json<{ isWritable: boolean }>()
     await pool.query('update settings set is_writable = $1', [isWritable])
     return c.body(null, 204)
   })

@@ -17,7 +17,7 @@ export async function handleError(error: Error, c: Context): Promise<Response> {
 // The primary key refuses that retry, so nothing is stored twice.
 // Only a request for the same order may be told that it succeeded.
 async function answerRepeatedId(c: Context): Promise<Response> {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   const { rowCount } = await pool.query(
     'select from orders where id = $1 and item = $2 and quantity = $3',
     [id, item, quantity],

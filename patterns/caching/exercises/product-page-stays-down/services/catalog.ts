@@ -23,7 +23,7 @@ app.get('/products/:id', limitQueries, async (c) => {
 })
 
 app.put('/products/:id', async (c) => {
-  const { priceCents } = await c.req.json()
+  const { priceCents } = await c.req.json<{ priceCents: number }>()
   const { rows } = await pool.query(
     `insert into products (id, price_cents) values ($1, $2)
      on conflict (id) do update set price_cents = $2, version = products.version + 1

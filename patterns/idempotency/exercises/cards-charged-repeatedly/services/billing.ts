@@ -16,7 +16,7 @@ const app = new Hono()
 
 // In production, also authenticate the caller.
 app.post('/usage', async (c) => {
-  const { id, account, cents } = await c.req.json()
+  const { id, account, cents } = await c.req.json<{ id: string; account: string; cents: number }>()
   if (typeof id !== 'string' || !Number.isInteger(cents) || cents <= 0)
     return c.text('The usage is invalid', 400)
   const balance = await transaction((client) => book(client, `usage-${id}`, account, -cents))

@@ -10,7 +10,7 @@ const app = new Hono()
 app.get('/posts', (c) => c.json(newest))
 
 app.post('/posts', async (c) => {
-  const { title, body } = (await c.req.json().catch(() => null)) ?? {}
+  const { title, body } = ((await c.req.json().catch(() => null)) ?? {}) as Record<string, unknown>
   if (typeof title !== 'string' || typeof body !== 'string' || body.length > 50_000)
     return c.json({ error: 'A post needs a title and a body of at most 50,000 characters.' }, 400)
   newest = [{ title, body }, ...newest].slice(0, 10)

@@ -10,7 +10,7 @@ app.onError(handleError)
 
 // One transaction stores the order and its event.
 app.post('/orders', async (c) => {
-  const { id, item, quantity } = await c.req.json()
+  const { id, item, quantity } = await c.req.json<Record<string, unknown>>()
   await transaction(async (client) => {
     await client.query(
       `insert into orders (id, item, quantity)

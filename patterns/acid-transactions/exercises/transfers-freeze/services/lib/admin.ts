@@ -20,7 +20,7 @@ async function applyChange(sql: string): Promise<void> {
 export const admin = new Hono()
 
 admin.post('/changes', async (c) => {
-  const { name } = (await c.req.json().catch(() => null)) ?? {}
+  const { name } = ((await c.req.json().catch(() => null)) ?? {}) as { name: string }
   const sql = changes.get(name)
   if (sql === undefined) return c.json({ error: 'The change is unknown.' }, 404)
   await applyChange(sql)

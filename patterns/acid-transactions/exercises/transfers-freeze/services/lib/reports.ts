@@ -5,7 +5,7 @@ import { transaction } from './transaction.ts'
 export const reports = new Hono()
 
 reports.post('/', async (c) => {
-  const { months } = (await c.req.json().catch(() => null)) ?? {}
+  const { months } = ((await c.req.json().catch(() => null)) ?? {}) as { months: number }
   if (!Number.isInteger(months) || months < 1 || months > 12)
     return c.json({ error: 'Send a number of months from 1 to 12.' }, 400)
   const total = await transaction(async (tx) => {

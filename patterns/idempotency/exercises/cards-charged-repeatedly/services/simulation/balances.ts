@@ -15,7 +15,7 @@ app.get('/balances/:account', (c) => {
 
 app.put('/balances/:account', async (c) => {
   if (role === 'replica') return c.text('A replica does not accept writes', 503)
-  const { cents } = await c.req.json()
+  const { cents } = await c.req.json<{ cents: number }>()
   balances.set(c.req.param('account'), cents)
   return c.body(null, 204)
 })

@@ -11,7 +11,7 @@ const app = new Hono()
 app.post('/charges', async (c) => {
   const key = c.req.header('idempotency-key')
   if (!key) return c.text('The idempotency key is missing', 400)
-  const { account, cents } = await c.req.json()
+  const { account, cents } = await c.req.json<{ account: string; cents: number }>()
   await db.query(
     'insert into charges (key, account, cents) values ($1, $2, $3) on conflict do nothing',
     [key, account, cents],
