@@ -214,7 +214,8 @@ async function buildWorkers() {
         fileName: () => getOutputName(file),
       }
       // The sources are modules and expect strict mode, which a classic script must enable.
-      const rolldownOptions = { output: { banner: "'use strict'" } }
+      // A service can log the name of a class such as Blob, which the bundler would change.
+      const rolldownOptions = { output: { banner: "'use strict'", keepNames: true } }
       await build({ ...base, build: { ...common, target: 'es2023', lib, rolldownOptions } })
     }
     // The command line loads the editor's compiler to find the warnings in a failed answer.

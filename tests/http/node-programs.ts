@@ -1,4 +1,4 @@
-/** Programs that must print the same text in the simulation and in Node.js 24. */
+/** Programs that must print the same text in the simulation and in Node.js 26. */
 
 interface NodeProgram {
   readonly title: string

@@ -134,8 +134,8 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     },
     expected: [
       ...['ab', 'UND_ERR_REQ_CONTENT_LENGTH_MISMATCH', 'TimeoutError', 'UND_ERR_INVALID_ARG'],
-      ...['UND_ERR_RES_CONTENT_LENGTH_MISMATCH', 'HPE_INVALID_CONTENT_LENGTH'],
-      ...['HPE_UNEXPECTED_CONTENT_LENGTH', '400', '431', 'hel'],
+      ...['UND_ERR_RES_CONTENT_LENGTH_MISMATCH', 'TypeError'],
+      ...['UND_ERR_RES_CONTENT_LENGTH_MISMATCH', '400', '431', 'hel'],
     ],
     warnings: 2,
   },

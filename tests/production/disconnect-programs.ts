@@ -42,7 +42,8 @@ const endings: readonly (readonly [code: string, result: unknown])[] = [
   ["res.write('b'); res.destroy()", ['a', terminated]],
   ["res.write('b'); process.nextTick(() => res.destroy())", ['a', 'b', terminated]],
   ["res.write('b', () => req.socket.destroy())", ['a', 'b', terminated]],
-  ["res.write('b'); res.socket.destroySoon()", ['a', 'b', terminated]],
+  ["res.write('b'); res.socket.destroySoon()", ['a', terminated]],
+  ["res.write('b'); process.nextTick(() => res.socket.end())", ['a', 'b', terminated]],
   ["res.write('b', () => process.exit())", ['a', 'b', terminated]],
   ["res.cork(); res.write('b'); await delay(100); res.destroy()", ['a', terminated]],
   ["res.cork(); res.write('b'); res.uncork(); res.destroy()", ['a', 'b', terminated]],
@@ -52,6 +53,7 @@ const endings: readonly (readonly [code: string, result: unknown])[] = [
 
 const beginnings: readonly (readonly [code: string, result: unknown])[] = [
   ["res.write('a'); res.destroy()", 'fetch failed'],
+  ["res.write('a'); res.socket.end()", 'fetch failed'],
   ['res.writeHead(200).destroy()', 'fetch failed'],
   ['res.flushHeaders(); req.socket.destroy()', [terminated]],
   ["res.end('a'); process.exit()", ['a']],
@@ -72,7 +74,7 @@ export const disconnectPrograms: readonly ProductionProgram[] = [
         return [response.status, count < 5, isClosed]`),
       web: express(`res.status(${status}).end('no')`),
     },
-    result: [status, true, false],
+    result: [status, true, true],
   })),
   {
     title: "a request that is aborted in its agent's queue fails only in its turn",

@@ -1,4 +1,4 @@
-/** A program whose result is known from Node.js 24 with real servers. */
+/** A program whose result is known from Node.js 26 with real servers. */
 export interface ProductionProgram {
   readonly title: string
   /**

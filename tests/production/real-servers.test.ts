@@ -1,4 +1,4 @@
-/** Confirms the results of the programs on Node.js 24 with PostgreSQL, RabbitMQ, and Redis. */
+/** Confirms the results of the programs on Node.js 26 with PostgreSQL, RabbitMQ, and Redis. */
 
 import os from 'node:os'
 import path from 'node:path'

@@ -1,4 +1,4 @@
-/** Runs each service of a program as a process of Node.js 24, on loopback ports. */
+/** Runs each service of a program as a process of Node.js 26, on loopback ports. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import net from 'node:net'

@@ -56,8 +56,8 @@ import {
   createRefusal,
   expectsBody,
   type FetchFailure,
+  findFetchHeaderFailure,
   findRequestHeaderFailure,
-  findResponseHeaderFailure,
   headersTimeout,
   omitForwardedDefaults,
   readReset,
@@ -236,11 +236,12 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       reader.cancel(reason).catch(ignore)
     }
     either.addEventListener('abort', () => stop(either.reason))
-    // Node.js then closes the connection, and neither reads nor cancels the rest of the stream.
+    // Node.js then closes the connection, and cancels the rest of the stream.
     let isAnswered = false
     body.onResponseEnd = () => {
       isAnswered = true
       body.cutOff()
+      reader.cancel().catch(ignore)
     }
     sendReadable(reader, body, () => isAnswered).catch((cause) =>
       failure.abort(
@@ -311,7 +312,7 @@ export function createFetch(sim: Simulation, instance: ServiceInstance, call: Ca
       if (!isHttpResponse(message)) {
         throw fail(`${attempt.url.hostname} responded from handle() instead of serve()`, 'EPROTO')
       }
-      const headerFailure = findResponseHeaderFailure(message)
+      const headerFailure = findFetchHeaderFailure(message)
       if (headerFailure !== null) throw createNetworkError(line, headerFailure)
       const { location } = message.headers
       if (!redirectStatuses.has(message.status) || request.redirect === 'manual') {

@@ -204,7 +204,7 @@ function createParserFailure(code: string, reason: string): FetchFailure {
   return { name: 'HTTPParserError', code, message }
 }
 
-/** Returns why `fetch` cannot parse the headers of a response, or null if it can. */
+/** Returns why a client cannot parse the headers of a response, or null if it can. */
 export function findResponseHeaderFailure({ headers }: HttpResponseMessage): FetchFailure | null {
   if (countHeaderBytes(headers) >= maxHeaderBytes) {
     const message = 'Headers Overflow Error'
@@ -218,4 +218,12 @@ export function findResponseHeaderFailure({ headers }: HttpResponseMessage): Fet
   if (headers['transfer-encoding'] === undefined) return null
   const reason = "Content-Length can't be present with Transfer-Encoding"
   return createParserFailure('HPE_UNEXPECTED_CONTENT_LENGTH', reason)
+}
+
+/** Unlike `node:http`, `fetch` omits the parser's code, and it checks a length that precedes chunks. */
+export function findFetchHeaderFailure(message: HttpResponseMessage): FetchFailure | null {
+  const failure = findResponseHeaderFailure(message)
+  if (failure?.name !== 'HTTPParserError') return failure
+  const { code, ...rest } = failure
+  return code === 'HPE_UNEXPECTED_CONTENT_LENGTH' ? responseLengthMismatch : rest
 }

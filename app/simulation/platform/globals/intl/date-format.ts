@@ -1,4 +1,4 @@
-/** Formats dates for `en-US` in UTC as Node.js 24 does, without the data of ICU. */
+/** Formats dates for `en-US` in UTC as Node.js 26 does, without the data of ICU. */
 import { assertEnglish, type Locales, refuseFormat } from './locale-rules.ts'
 
 type Options = Intl.DateTimeFormatOptions
@@ -140,7 +140,7 @@ function listTimeFields(date: Date, options: Options): Field[] {
     minute && [':', 'minute', formatNumber(date.getUTCMinutes(), '2-digit')],
     second && [':', 'second', formatNumber(date.getUTCSeconds(), '2-digit')],
     digits && ['.', 'fractionalSecond', fraction],
-    hour && has12Hours && ['\u202F', 'dayPeriod', hours < 12 ? 'AM' : 'PM'],
+    hour && has12Hours && [' ', 'dayPeriod', hours < 12 ? 'AM' : 'PM'],
     timeZoneName && [hour ? ' ' : separator, 'timeZoneName', zone],
   ]
 }
@@ -158,8 +158,7 @@ export function formatDateToParts(date: Date, options: Options): DatePart[] {
   return parts
 }
 
-/** As in V8, only the parts keep the narrow space before AM and PM. */
 export const formatDate = (date: Date, options: Options): string =>
   formatDateToParts(date, options)
-    .map(({ value }) => (value === '\u202F' ? ' ' : value))
+    .map(({ value }) => value)
     .join('')

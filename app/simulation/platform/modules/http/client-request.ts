@@ -39,7 +39,8 @@ interface BaseClasses {
 }
 
 const missingMembers = 'onSocket parser reusedSocket socketPath timeoutCb'
-const missingSettings = 'insecureHTTPParser joinDuplicateHeaders maxHeaderSize maxHeadersCount'
+const missingSettings =
+  'httpValidation insecureHTTPParser joinDuplicateHeaders maxHeaderSize maxHeadersCount'
 
 /** axios has its own timer, and destroys the request with one of these codes. */
 const timeoutCodes: readonly unknown[] = ['ECONNABORTED', 'ETIMEDOUT']

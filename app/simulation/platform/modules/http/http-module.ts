@@ -62,7 +62,9 @@ export function createHttpModule(context: BuiltinModuleContext): object {
     return createNodeServer(context, { Socket, IncomingMessage, ServerResponse }, args)
   }
   const exports = createClientExports('http:', { Agent: defineAgent(context), ClientRequest })
-  const missing = 'CloseEvent MessageEvent WebSocket setGlobalProxyFromEnv setMaxIdleHTTPParsers'
+  const missing =
+    'CloseEvent MessageEvent WebSocket isValidHeaderName isValidHeaderValue ' +
+    'setGlobalProxyFromEnv setMaxIdleHTTPParsers websocketMask websocketUnmask'
   refuseMissingMembers(exports, "'node:http'", missing, 'Use createServer(), request(), or get().')
   return Object.assign(exports, {
     ClientRequest,

@@ -62,9 +62,10 @@ export function choosePort(requested: unknown, open: readonly PortListener[]): n
 }
 
 const missingSettings =
-  'allowHalfOpen connectionsCheckingInterval highWaterMark httpAllowHalfOpen insecureHTTPParser ' +
-  'joinDuplicateHeaders keepAlive keepAliveInitialDelay keepAliveTimeoutBuffer maxHeaderSize ' +
-  'noDelay pauseOnConnect rejectNonStandardBodyWrites requireHostHeader shouldUpgradeCallback'
+  'allowHalfOpen connectionsCheckingInterval highWaterMark httpAllowHalfOpen httpValidation ' +
+  'insecureHTTPParser joinDuplicateHeaders keepAlive keepAliveInitialDelay ' +
+  'keepAliveTimeoutBuffer maxHeaderSize noDelay pauseOnConnect rejectNonStandardBodyWrites ' +
+  'requireHostHeader shouldUpgradeCallback'
 
 const createNotRunningError = (): Error =>
   Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' })

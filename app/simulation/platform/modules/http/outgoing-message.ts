@@ -306,9 +306,8 @@ export function defineOutgoingMessage(context: BuiltinModuleContext) {
       this.#sink?.flush()
     }
 
-    /** Calls `onSent` when the connection has accepted everything that has been written. */
+    /** Calls `onSent` when the connection has accepted everything that is no longer corked. */
     _drain(onSent: () => void): void {
-      this._uncorkAll()
       this._flush()
       if (this.#sink?.queuedBytes) this.#writeCallbacks.push(onSent)
       else onSent()

@@ -1,4 +1,4 @@
-/** Formats a value as `util.inspect` of Node.js 24 does. */
+/** Formats a value as `util.inspect` of Node.js 26 does. */
 import { describeObject, isEnumerable, type Key } from './describe-object.ts'
 import { formatCount, formatPrimitive, quote } from './format-primitive.ts'
 import { arrangeInColumns, joinEntries } from './layout.ts'
