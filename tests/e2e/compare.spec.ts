@@ -12,7 +12,7 @@ test('shows where edited code diverges from the pattern and compares the metrics
   await panes.waitForLab()
   await panes.variant('pattern')
   // Add one statement per order at the start of the handler.
-  await panes.caretAfter('await c.req.json')
+  await panes.caretAfter("app.post('/orders', async")
   await page.keyboard.press('Enter')
   await page.keyboard.insertText("await pool.query('select 1')")
   await expect(panes.status).toContainText('Saved')

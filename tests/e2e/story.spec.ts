@@ -119,7 +119,7 @@ async function jumpToTheCrash(panes: AppPageObject): Promise<void> {
 
 async function edit(panes: AppPageObject): Promise<void> {
   const { page, code, status } = panes
-  await panes.caretAfter('await c.req.json')
+  await panes.caretAfter("app.post('/orders', async")
   await page.keyboard.press('Enter')
   await page.keyboard.type('Math.')
   const offered = page.locator('.suggest-widget .monaco-list-row')
