@@ -12,8 +12,9 @@ import type { ProjectInstance } from '../../app/content/project/create-manifest.
 import { isListening } from '../../workers/servers/infrastructure/private-rabbitmq.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
-/** Has Node.js, npm, and the system's programs. */
-export const projectPath = `${path.dirname(process.execPath)}:/usr/bin:/bin`
+const composeFolder = path.join(process.env.ORRERY_COMPOSE ?? '/usr/local', 'bin')
+/** Has Node.js, npm, Compose, and the system's programs. */
+export const projectPath = `${path.dirname(process.execPath)}:${composeFolder}:/usr/bin:/bin`
 /** Allows for a very busy machine. */
 export const patience = { timeout: 90_000, interval: 250 }
 
