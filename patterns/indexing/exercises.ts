@@ -155,6 +155,6 @@ export default [
     question: 'Would the query stay this cheap if the sales were updated frequently?',
     hint: 'The query is `select sum(amount) from sales where store_id = $1`. Under what condition does PostgreSQL not need to visit the table?',
     answer:
-      'It would not. A covering index on `store_id` that also stores `amount` allows an index-only scan, but that scan skips a table page only if the visibility map marks the page as all-visible. A write clears the mark until the next vacuum, so frequent updates bring the table accesses back. Updates to `amount` must also write to the index.',
+      'It would not. A covering index on `store_id` that also stores `amount` allows an index-only scan, but that scan skips a table page only if the visibility map marks the page as all-visible. A write clears the mark until a vacuum or a later query sets it again, so frequent updates bring the table accesses back. Updates to `amount` must also write to the index.',
   }),
 ]

@@ -117,10 +117,7 @@ function copyLuaInterpreter(root: string, folder: string): string {
   return `${license}\n## Lua - 5.1 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
 }
 
-/**
- * Copies the extension that executes Cypher in the courses, and returns its license. No release of
- * the package names our version of PGlite, so `package.json` overrides its peer dependency.
- */
+/** Copies the extension that executes Cypher in the courses, and returns its license. */
 function copyApacheAge(root: string, folder: string): string {
   const file = path.join(root, 'node_modules', '@electric-sql', 'pglite-age', 'dist', 'age.tar.gz')
   copyFileSync(file, path.join(folder, 'age.tar.gz'))

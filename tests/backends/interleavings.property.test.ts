@@ -113,7 +113,7 @@ async function run(
   return log
 }
 
-describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL 18 server', () => {
+describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL server', () => {
   let server: Awaited<ReturnType<typeof startRealPostgres>>
   let monitor: pg.Client
   let database: EmbeddedDatabase

@@ -9,6 +9,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
+import { setImmediate } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { buildPostgresImage } from '../../workers/postgres/embedded/build-startup-image.ts'
 import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
@@ -46,6 +47,8 @@ describe.runIf(suite && tester)("PostgreSQL's isolation tests", () => {
     const server = listenForBackends(database.port, path.join(folder, '.s.PGSQL.5432'))
     onTestFinished(async () => {
       await once(server.close(), 'close')
+      // The last sockets report their closing after the server, and then signal their backends.
+      await setImmediate()
       rmSync(folder, { recursive: true })
     })
     const env = { PGAPPNAME: `isolation/${name}`, PG_TEST_TIMEOUT_DEFAULT: '20' }

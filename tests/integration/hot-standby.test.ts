@@ -42,10 +42,10 @@ const cases: readonly (readonly [name: string, code: string, expected: string])[
   ],
   [
     'a replica refuses what a standby refuses',
-    `await show(await pool.connect(), 'delete from posts', 'select from posts for update', 'create temp table t ()', 'analyze',
+    `await show(await pool.connect(), 'delete from posts', 'select from posts for update', 'create temp table t ()', 'analyze', 'repack posts',
       'begin read write', 'begin isolation level serializable', 'select pg_current_wal_lsn()', 'discard all',
       'begin', 'set transaction read write', count, 'commit')`,
-    '25006 25006 25006 25006 0A000 0A000 55000 DISCARD BEGIN 0A000 25P02 ROLLBACK',
+    '25006 25006 25006 25006 25006 0A000 0A000 55000 DISCARD BEGIN 0A000 25P02 ROLLBACK',
   ],
   [
     'the replay reaches the position of a commit',
@@ -183,6 +183,7 @@ test.each([
 test.each([
   ["pool.query('select last_value from posts_id_seq')", 'sequences'],
   ["db.query('table pg_stat_replication')", 'pg_stat_replication'],
+  ['pool.query("wait for lsn \'0/1\' with (no_throw)")', 'WAIT FOR LSN'],
   ["db.query('set synchronous_commit = remote_apply')", 'asynchronous'],
   ["db.query('do $$ begin refresh materialized view totals; end $$')", 'DO block'],
 ])('%s is refused', async (query, text) => {

@@ -12,7 +12,7 @@ export interface StartupParameters {
 }
 
 const defaultSettings = new Map([
-  ['server_version', '18'],
+  ['server_version', '19'],
   ['server_encoding', 'UTF8'],
   ['client_encoding', 'UTF8'],
   ['standard_conforming_strings', 'on'],

@@ -6,9 +6,25 @@ import type {
 import { addresses, offsets } from './pglite-internals.ts'
 import type { TrackedMemory } from './tracked-memory.ts'
 
-/** PostgreSQL sends an invalidation message for every committed change of the catalog. */
-export const readInvalidationCount = (memory: TrackedMemory): number =>
-  memory.readInt32(memory.readInt32(addresses.shmInvalBuffer) + offsets.SISeg.maxMsgNum)
+/** The ring buffer of invalidation messages. The first byte of a message is its kind. */
+const invalidationQueue = { capacity: 4_096, messageBytes: 16 } as const
+/** `SHAREDINVALSMGR_ID`, which announces that the size of a file has changed. */
+const fileMessageKind = -3
+
+/**
+ * Returns the position after the last invalidation message about the catalog. Messages about files
+ * do not count, because even a query sends one if it extends a table's visibility map.
+ */
+export function readCatalogVersion(memory: TrackedMemory): number {
+  const { capacity, messageBytes } = invalidationQueue
+  const queue = memory.readInt32(addresses.shmInvalBuffer)
+  const readKind = (position: number): number =>
+    memory.bytes.readInt8(queue + offsets.SISeg.buffer + (position % capacity) * messageBytes)
+  let end = memory.readInt32(queue + offsets.SISeg.maxMsgNum)
+  const oldest = Math.max(0, end - capacity)
+  while (end > oldest && readKind(end - 1) === fileMessageKind) end--
+  return end
+}
 
 export const readNextTransactionId = (memory: TrackedMemory): number =>
   memory.readInt32(

@@ -231,7 +231,8 @@ export class Backends {
     this.#readBytes = 0
     exports.pgl_startPGlite()
     const port = memory.readInt32(addresses.MyProcPort)
-    if (exports.ProcessStartupPacket(port, 1, 1) !== 0) throw new Error('invalid startup packet')
+    // Only a cancel request uses the second argument, and the packet is never one.
+    if (exports.ProcessStartupPacket(port, 0) !== 0) throw new Error('invalid startup packet')
     memory.bytes[addresses.IsUnderPostmaster] = 0
     exports.InitProcess()
     try {
@@ -257,7 +258,7 @@ export class Backends {
     const fields = Buffer.from(startupPacket).toString('latin1').split('\0')
     const index = fields.lastIndexOf(maxConnectionsSetting)
     if (index < 0) return
-    const { variable, reset_val } = offsets.config_int
+    const { variable, reset_val } = offsets.config_generic
     const setting = addresses.maxConnectionsConfig
     memory.writeInt32(setting + reset_val, Number(fields[index + 1]))
     memory.writeInt32(setting + variable, setting + reset_val)

@@ -75,11 +75,20 @@ test('charges for the commit of a write that precedes a wait', () => {
 })
 
 test.each(['none', 'migrate'] as const)('VACUUM marks pages as all-visible (%s)', (control) => {
+  scheduler.query(session, 'set synchronous_commit = off')
   scheduler.query(session, 'insert into t select generate_series(2001, 4000)')
   scheduler.send(10, session, 'vacuum analyze t', [], { control })
   scheduler.run()
   const sql = "select relpages, relallvisible from pg_class where relname = 't'"
   expect(scheduler.query(session, sql)).toEqual([{ relpages: 18, relallvisible: 18 }])
+})
+
+test('a query marks the full pages that it reads as all-visible', () => {
+  scheduler.query(session, 'insert into t select generate_series(2001, 4000)')
+  scheduler.query(session, 'select sum(v) from t')
+  scheduler.query(session, 'analyze t')
+  const sql = "select relpages, relallvisible from pg_class where relname = 't'"
+  expect(scheduler.query(session, sql)).toEqual([{ relpages: 18, relallvisible: 17 }])
 })
 
 test('VACUUM among the other statements of a migration fails with an explanation', () => {

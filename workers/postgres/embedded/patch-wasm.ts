@@ -1,5 +1,10 @@
 /** Adds hooks and exports to the bytes of PGlite's WebAssembly file, before it is compiled. */
-import { addresses, firstProcessId, functionIndexes } from './pglite-internals.ts'
+import {
+  addresses,
+  firstProcessId,
+  functionIndexes,
+  importedFunctionCount,
+} from './pglite-internals.ts'
 
 /** PGlite never accepts a socket, so this import can carry the calls of all hooks. */
 export const hookImportName = '__syscall_accept4'
@@ -36,7 +41,6 @@ const addedExports = ['InitProcess', 'PostgresMain', 'raise'] as const
 /** These functions compare a process ID with `getpid()`, which the compiler made a constant. */
 const getpidCallers = ['proc_exit', 'ProcKill', 'wrapper_handler'] as const
 
-const importedFunctionCount = 135
 const sectionIds = { exports: 7, code: 10 } as const
 const functionExportKind = 0
 const headerBytes = 8

@@ -5,9 +5,11 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { CompletedReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
+import { readStartupParameters } from '../../live/postgres-startup.ts'
 import { readNextTransactionId } from './backend-state.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { addresses, offsets, stackRange, variablesRange } from './pglite-internals.ts'
+import type { PostgresExports } from './pglite-types.ts'
 import {
   hashDatabaseState,
   loadTestPostgresImage,
@@ -49,6 +51,37 @@ test('finds the end of the constants and the stack at the expected addresses', (
   // The frames of `main` remain on the stack.
   expect(stackRange.to - database.instance!.module.stackSave()).toBe(1_888)
   expect(stackRange.to - stackRange.from).toBe(8 << 20)
+})
+
+test('calls each exported function with as many arguments as it has parameters', () => {
+  const expected: { [Name in keyof PostgresExports]: Parameters<PostgresExports[Name]>['length'] } =
+    {
+      malloc: 1,
+      raise: 1,
+      pgl_set_rw_cbs: 2,
+      pgl_startPGlite: 0,
+      pgl_pq_flush: 0,
+      pq_buffer_remaining_data: 0,
+      RegisterXactCallback: 2,
+      RegisterSubXactCallback: 2,
+      InitProcess: 0,
+      ProcessStartupPacket: 2,
+      PostgresMain: 2,
+      PostgresMainLoopOnce: 0,
+      PostgresMainLongJmp: 0,
+    }
+  for (const [name, count] of Object.entries(expected))
+    expect(getSystem().exports[name as keyof PostgresExports].length, name).toBe(count)
+})
+
+test('has room for 6,500 locks', () => {
+  const sql = `select 'locks ' || count(pg_advisory_xact_lock(n)) from generate_series(1, 6500) n`
+  expect(send(connect(), sql).text).toContain('locks 6500')
+})
+
+test('reports its own major version to the clients of a live run', () => {
+  const version = readStartupParameters(Buffer.alloc(0)).reported.get('server_version')
+  expect(queryPrintableText(database, 'select version()')).toContain(`PostgreSQL ${version}.`)
 })
 
 test('does not write to the constants, which all backends share', () => {
@@ -142,6 +175,8 @@ test('sets errno if a signal has no receiver', () => {
 test.each([
   ['insert into t default values; update t set id = -id; delete from t', false],
   ['begin; drop table t; rollback', false],
+  // The query creates the table's visibility map.
+  ['insert into t select generate_series(2, 2000); commit; select count(*) from t', false],
   ['alter table t rename id to key', true],
   ['select 1 as one into u', true],
   ["do $$ begin execute 'drop table t'; end $$", true],

@@ -3,61 +3,65 @@
  * include them. README.md explains how to find them in another build.
  */
 
-/** The SHA-256 hash of `pglite.wasm` in PGlite 0.5.16. */
-export const pinnedWasmHash = '5256d9ac379f631355f41ab30291e6a6d9f854242b5ee2a2d0940e28041d3fca'
+/** The SHA-256 hash of `pglite.wasm` in PGlite 0.6.4. */
+export const pinnedWasmHash = 'c1a3ac5a4d29723133b4fdff6dc8ea7d0e2754dd3820992ca72a525a35cb7ad8'
+
+/** Imported functions have the lowest indexes. */
+export const importedFunctionCount = 155
 
 /** The indexes of functions, under their names in the sources of PostgreSQL and its C library. */
 export const functionIndexes = {
-  __syscall_accept4: 119,
-  proc_exit: 5442,
-  WaitLatch: 5459,
-  InitProcess: 5692,
-  ProcKill: 5693,
-  PostgresMain: 5828,
-  InitPostgres: 10_118,
-  wrapper_handler: 10_910,
-  kill: 13_473,
-  raise: 13_524,
-  sbrk: 13_665,
+  __syscall_accept4: 136,
+  proc_exit: 5721,
+  WaitLatch: 5737,
+  InitProcess: 5995,
+  ProcKill: 5996,
+  PostgresMain: 6136,
+  InitPostgres: 10_598,
+  wrapper_handler: 11_387,
+  kill: 14_032,
+  raise: 14_083,
+  sbrk: 14_222,
 } as const
 
 /** The addresses of variables, under their names in the sources of PostgreSQL and its C library. */
 export const addresses = {
-  whereToSendOutput: 2_597_420,
-  pgStatPending: 2_606_508,
-  my_wait_event_info: 2_607_568,
-  /** The entry of `max_connections` in `ConfigureNamesInt`. */
-  maxConnectionsConfig: 2_640_208,
-  TransamVariables: 2_776_200,
-  ExecutorCheckPerms_hook: 2_779_424,
-  before_shmem_exit_index: 2_796_912,
-  on_shmem_exit_index: 2_797_088,
-  on_proc_exit_index: 2_797_264,
-  shmInvalBuffer: 2_798_192,
-  StatementTimeout: 2_804_260,
-  IdleInTransactionSessionTimeout: 2_804_268,
-  TransactionTimeout: 2_804_272,
-  IdleSessionTimeout: 2_804_276,
-  MyBEEntry: 2_804_704,
-  pgStatForceNextFlush: 2_857_520,
-  IsUnderPostmaster: 2_875_557,
-  MyProcPid: 2_875_608,
-  MyStartTimestamp: 2_875_624,
-  MyProcPort: 2_875_636,
-  MyLatch: 2_875_684,
-  send_ready_for_query: 2_964_949,
-  errno: 2_968_596,
+  whereToSendOutput: 2_647_404,
+  pgStatPending: 2_656_528,
+  my_wait_event_info: 2_657_840,
+  /** The entry of `max_connections` in `ConfigureNames`. */
+  maxConnectionsConfig: 2_711_168,
+  TransamVariables: 2_842_020,
+  ExecutorCheckPerms_hook: 2_845_648,
+  before_shmem_exit_index: 2_863_380,
+  on_shmem_exit_index: 2_863_712,
+  on_proc_exit_index: 2_864_048,
+  shmInvalBuffer: 2_865_152,
+  StatementTimeout: 2_871_200,
+  IdleInTransactionSessionTimeout: 2_871_208,
+  TransactionTimeout: 2_871_212,
+  IdleSessionTimeout: 2_871_216,
+  MyBEEntry: 2_871_576,
+  pgStatForceNextFlush: 2_924_696,
+  IsUnderPostmaster: 2_943_501,
+  MyProcPid: 2_943_552,
+  MyStartTimestamp: 2_943_568,
+  MyProcPort: 2_943_580,
+  MyLatch: 2_943_620,
+  send_ready_for_query: 3_032_949,
+  errno: 3_036_596,
 } as const
 
 /** The offsets of fields, in bytes from the start of their structures. */
 export const offsets = {
   TransamVariablesData: { nextXid: 8 },
-  SISeg: { maxMsgNum: 4 },
+  SISeg: { maxMsgNum: 4, buffer: 16 },
   Latch: { owner_pid: 12 },
   Port: { database_name: 360, user_name: 364 },
   PgBackendStatus: { st_procpid: 4 },
   shmid_ds: { shm_segsz: 36 },
-  config_int: { variable: 92, reset_val: 120 },
+  /** These fields are in the member for integers of its union. */
+  config_generic: { variable: 96, reset_val: 124 },
   dlist_node: { next: 4 },
   PgStat_EntryRef: { shared_entry: 0, pending: 12, pending_node: 16 },
   PgStat_TableStatus: {
@@ -76,9 +80,9 @@ export interface MemoryRange {
 }
 
 /** The program's read-only strings and tables are below its variables. */
-export const variablesRange: MemoryRange = { from: 39 << 16, to: 2_974_240 }
+export const variablesRange: MemoryRange = { from: 39 << 16, to: 3_042_224 }
 /** The stack grows down from the end of this range, at which the heap begins. */
-export const stackRange: MemoryRange = { from: variablesRange.to, to: 11_362_848 }
+export const stackRange: MemoryRange = { from: variablesRange.to, to: 11_430_832 }
 
 /** The C library of the build returns this constant from `getpid`. */
 export const firstProcessId = 42

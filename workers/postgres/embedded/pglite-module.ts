@@ -82,7 +82,7 @@ const settings = [
   'superuser_reserved_connections=0',
   // Every wait compares all shared memory, so tables whose size depends on the connections are
   // small. They still hold thousands of locks, and locks are promoted at the usual count.
-  'max_locks_per_transaction=16',
+  'max_locks_per_transaction=26',
   'max_pred_locks_per_transaction=16',
   'max_pred_locks_per_relation=31',
   'autovacuum_worker_slots=1',
@@ -94,7 +94,6 @@ const settings = [
   'wal_level=minimal',
   'max_wal_senders=0',
   'full_page_writes=off',
-  'synchronous_commit=off',
   'min_wal_size=2MB',
   'lc_messages=C',
   // Otherwise, an interrupted scan of a large table changes where the next scan starts.

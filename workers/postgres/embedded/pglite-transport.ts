@@ -4,7 +4,7 @@ import type {
   LoginSettings,
   PostgresCluster,
 } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
-import { readInvalidationCount } from './backend-state.ts'
+import { readCatalogVersion } from './backend-state.ts'
 import { DivergedBackendError } from './latch-waits.ts'
 import { type DatabaseOperation, OperationRunner } from './operation-runner.ts'
 import { firstProcessId, signalNumbers } from './pglite-internals.ts'
@@ -53,7 +53,7 @@ export class PgliteTransport extends PgWireBuffers implements PostgresCluster {
   }
 
   get catalogVersion(): number {
-    return readInvalidationCount(this.#attached!.instance.system.memory)
+    return readCatalogVersion(this.#attached!.instance.system.memory)
   }
 
   /** Whether a connection waits or has an open transaction. */

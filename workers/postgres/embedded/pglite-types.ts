@@ -102,7 +102,7 @@ export interface PostgresExports {
   RegisterXactCallback(callback: number, argument: number): void
   RegisterSubXactCallback(callback: number, argument: number): void
   InitProcess(): void
-  ProcessStartupPacket(port: number, isSslDone: number, isGssDone: number): number
+  ProcessStartupPacket(port: number, cancelRequestAt: number): number
   PostgresMain(databaseAt: number, userAt: number): void
   PostgresMainLoopOnce(): void
   PostgresMainLongJmp(): void

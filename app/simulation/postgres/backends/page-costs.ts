@@ -1,5 +1,6 @@
 import type { RelationAccesses } from '../../../model/sdk/orrery.d.ts'
 import type { DatabaseCostsUs, DatabaseJob } from '../session-types.ts'
+import { mentionsVacuum } from '../sql/synchronous-vacuum.ts'
 import type { PostgresCluster, RelationCounters } from '../wire/cluster-interface.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
 import type { BackendConnection, PausableWork } from './connection.ts'
@@ -138,6 +139,8 @@ export class PageCosts {
     job.pages ??= 0
     // The version of the catalog does not change until the commit.
     if (isSchemaChange && !connection.isIdle) this.#versions.delete(service)
+    // VACUUM can shorten a table without changing the catalog.
+    if (mentionsVacuum(job.sql)) this.#versions.clear()
     if (work.length === 0) return
     let relations = this.#lists.get(service)
     const isKnown = this.#isCurrent(service) && work.every(({ id }) => relations?.has(id))

@@ -10,6 +10,10 @@ const commonRules: readonly Rule[] = [
     /\b(?:pg_stat_replication|pg_stat_wal_receiver|pg_replication_slots|pg_wal_replay_\w+|pg_is_wal_replay_paused|pg_promote|in_hot_standby)\b/i,
     'The views, settings, and control functions of replication, such as pg_stat_replication and pg_promote(), do not know the simulated read replicas. Use pg_is_in_recovery(), or compare pg_current_wal_lsn() with pg_last_wal_replay_lsn().',
   ],
+  [
+    /^wait\s+for\b/i,
+    'WAIT FOR LSN does not know the positions of the simulated read replicas. Repeat a query of pg_last_wal_replay_lsn() until it reaches the position of the commit.',
+  ],
 ]
 
 const primaryRules: readonly Rule[] = [

@@ -63,7 +63,7 @@ const readWriteError = createPgError(
 /** Returns the error for what a read-only transaction permits but a hot standby does not. */
 export function findStandbyError({ control, sql }: DatabaseJob): DatabaseErrorFields | undefined {
   const { command } = classifyStatement(sql)
-  if (/^(?:vacuum|analyze|reindex|cluster|notify|listen)$/.test(command))
+  if (/^(?:vacuum|analyze|reindex|cluster|repack|notify|listen)$/.test(command))
     return createPgError('25006', `cannot execute ${command.toUpperCase()} during recovery`)
   if (/\bpg_notify\s*\(/i.test(sql))
     return createPgError('25006', 'cannot execute NOTIFY during recovery')

@@ -14,6 +14,7 @@ export const pgExtensionBundles: ReadonlyMap<string, readonly string[]> = new Ma
 >([
   ...standaloneExtensions.map((name) => [name, [name]] as const),
   ['earthdistance', ['cube', 'earthdistance']],
+  ['pg_stash_advice', ['pg_plan_advice', 'pg_stash_advice']],
   ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map(
     (name) => [name, ['spi']] as const,
   ),

@@ -1,9 +1,9 @@
-/** Makes VACUUM behave as it does on a server that commits synchronously. */
+/** Makes VACUUM behave as it does on a server whose WAL writer flushes asynchronous commits. */
 
 /**
- * The database has `synchronous_commit = off`. VACUUM does not mark a page as all-visible
- * until the commit records of its rows are flushed, so index-only scans would never become
- * possible. This statement flushes the write-ahead log by committing one record synchronously.
+ * VACUUM does not mark a page as all-visible until the commit records of its rows are flushed. If
+ * a service turns off `synchronous_commit`, no background process does that here. This statement
+ * flushes the write-ahead log by committing one record synchronously.
  */
 export const flushWalSql = `
 select pg_catalog.set_config('synchronous_commit', 'on', true),
