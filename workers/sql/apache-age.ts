@@ -14,4 +14,7 @@ export function addAgeIfNeeded(database: EmbeddedDatabase, scripts: readonly str
   database.addExtension(fileURLToPath(new URL('../libraries/age', import.meta.url)))
   // Only a superuser may load it, and the role of the scripts is not one.
   executeInternalSql(database.port, 'alter database postgres set session_preload_libraries = age')
+  // AGE's script runs as the superuser, and it refuses a schema that belongs to another role.
+  executeInternalSql(database.port, 'create schema if not exists ag_catalog')
+  executeInternalSql(database.port, 'grant usage on schema ag_catalog to public')
 }

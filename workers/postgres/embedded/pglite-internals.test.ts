@@ -48,8 +48,8 @@ test('finds the end of the constants and the stack at the expected addresses', (
   // This is the last string of the last linked library.
   const lastConstant = getMemory().indexOf('St9type_info')
   expect(lastConstant - (lastConstant % chunkBytes)).toBe(variablesRange.from)
-  // The frames of `main` remain on the stack.
-  expect(stackRange.to - database.instance!.module.stackSave()).toBe(1_888)
+  // The arguments and the frames of `main` remain on the stack.
+  expect(stackRange.to - database.instance!.module.stackSave()).toBe(1_840)
   expect(stackRange.to - stackRange.from).toBe(8 << 20)
 })
 
