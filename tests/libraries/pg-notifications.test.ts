@@ -37,10 +37,12 @@ describe.skipIf(installedPostgresBinaries === null)('random statements', () => {
     ])
   }, 180_000)
 
-  test.each([false, true])(
+  test.for([false, true])(
     'notify as in PostgreSQL (overlapping transactions: %s)',
     { timeout: 180_000 },
-    async (overlaps) => {
+    async (overlaps, { skip }) => {
+      const isOlder = installedPostgresBinaries!.major < 19
+      skip(overlaps && isOlder, 'PostgreSQL 18 delivers a few more of these notifications than 19.')
       const { result, texts } = await run(
         `import { probe } from './lib/probe.ts'
       for (const line of await probe({}, ${steps}, ${overlaps})) log(line)`,
