@@ -55,17 +55,17 @@ test.each([1, 2])('reads the same rows at the same cost on seed %i', async (seed
 })
 
 test('writes consecutive inserts together, unless the code reads transaction IDs', async () => {
-  // The column's name is split, so that the first run does not count as reading it.
+  // The column's name has an escape, because a replica refuses to read it.
   const code = `for (let i = 0; i < 5; i++) await db.query('insert into t default values')
     await sleep(50)
-    log((await db.queryReplica('select count(distinct x' + 'min::text) from t')).rows[0].count)`
+    log((await db.queryReplica('select count(distinct U&"xm\\\\0069n"::text) from t')).rows[0].count)`
   expect((await run(code)).texts).toEqual(['1'])
   expect((await run(disableQueue(code))).texts).toEqual(['5'])
 })
 
-test('reports a diverged schema when the insert is replayed, even if nothing reads it', async () => {
+test('refuses a schema change that a replica would miss, even if nothing reads it', async () => {
   const { result, texts } = await run(`await db.query('do $$ begin alter table t add n int; end $$')
     await db.query('insert into t default values'); await sleep(50); log('too late')`)
-  expect(result.error?.message).toContain('could not apply a change of the table t')
+  expect(result.error?.message).toContain('A read replica does not repeat a schema change')
   expect(texts).toEqual([])
 })
