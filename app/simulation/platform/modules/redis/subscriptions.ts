@@ -9,11 +9,14 @@ import { reportRefusal } from '../../report-refusal.ts'
 import { redisWarnings } from './warnings.ts'
 
 type Listener = (message: string, channel: string) => unknown
-/** `onSettled` runs before the next message. It gets the number of subscriptions, or null. */
+/**
+ * `onSettled` runs before the next message. It gets the number of subscriptions, or null, and the
+ * command adopts a rejection that it returns.
+ */
 type Send = (
   command: string,
   names: string[],
-  onSettled: (count: number | null) => void,
+  onSettled: (count: number | null) => void | Promise<void>,
 ) => Promise<void>
 /** The prefix of the commands: none for channels, and `P` for patterns. */
 export type SubscriptionPrefix = '' | 'P'
@@ -89,16 +92,12 @@ export class Subscriptions {
       for (const it of leaving) this.#departures.set(it, (this.#departures.get(it) ?? 0) + change)
     }
     countDepartures(1)
-    let isAmbiguous = false
-    const sent = this.#send(`${prefix}UNSUBSCRIBE`, given ? unused : [], (count) => {
+    return this.#send(`${prefix}UNSUBSCRIBE`, given ? unused : [], (count) => {
       if (count === null) return countDepartures(-1)
-      isAmbiguous = !given && count !== this.listeners[prefix ? '' : 'P'].size
+      const isAmbiguous = !given && count !== this.listeners[prefix ? '' : 'P'].size
       leave()
+      return isAmbiguous ? this.#refuse(redisWarnings.subscriptionsDiffer, line) : undefined
     })
-    if (given) return sent
-    return sent.then(() =>
-      isAmbiguous ? this.#refuse(redisWarnings.subscriptionsDiffer, line) : undefined,
-    )
   }
 
   #refuse(message: string, line: number): Promise<never> {
