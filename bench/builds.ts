@@ -73,7 +73,8 @@ export async function loadSuite(root: string, folder: string, name: string): Pro
   const file = path.join(folder, 'out', '.bench', `${name}.mjs`)
   // The helpers of the tests can need a package that an older commit lacks.
   const resolvePackage = (id: string) => {
-    const isMissing = !id.includes('/') && !existsSync(path.join(folder, 'node_modules', id))
+    const name = id.split('/').slice(0, id.startsWith('@') ? 2 : 1)
+    const isMissing = !existsSync(path.join(folder, 'node_modules', ...name))
     if (isBuiltin(id) || !isMissing) return { id, external: true }
     return { id: pathToFileURL(createRequire(`${root}/`).resolve(id)).href, external: true }
   }
