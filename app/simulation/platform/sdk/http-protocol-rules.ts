@@ -220,7 +220,7 @@ export function findResponseHeaderFailure({ headers }: HttpResponseMessage): Fet
   return createParserFailure('HPE_UNEXPECTED_CONTENT_LENGTH', reason)
 }
 
-/** Unlike `node:http`, `fetch` omits the parser's code, and it checks a length that precedes chunks. */
+/** Unlike `node:http`, `fetch` omits the parser's code and checks a length before chunks. */
 export function findFetchHeaderFailure(message: HttpResponseMessage): FetchFailure | null {
   const failure = findResponseHeaderFailure(message)
   if (failure?.name !== 'HTTPParserError') return failure
