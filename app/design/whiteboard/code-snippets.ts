@@ -45,10 +45,15 @@ export function addComment(comment: string, code: string): string {
   return joinLines('/**', ...lines.map((line) => ` * ${line}`), ' */', code)
 }
 
-/** Puts each item on its own line if they do not fit on one. */
-export function formatList(start: string, items: readonly string[], end: string): string {
+/** Puts each item on its own line if they do not fit on one that is indented by `margin`. */
+export function formatList(
+  start: string,
+  items: readonly string[],
+  end: string,
+  margin = 0,
+): string {
   const line = start + items.join(', ') + end
-  if (line.length <= lineWidth) return line
+  if (margin + line.length <= lineWidth) return line
   return joinLines(start.trimEnd(), ...items.map((item) => `  ${item},`), end.trimStart())
 }
 

@@ -2,7 +2,7 @@
 import { findKeyExpression } from './board-lookup.ts'
 import type { Hop } from './board-types.ts'
 import { listEvictedCaches, listHopStops } from './check-route.ts'
-import { indent } from './code-snippets.ts'
+import { formatList, indent } from './code-snippets.ts'
 import type { KitStep } from './kit-types.ts'
 import { inMemory } from './part-catalog.ts'
 import type { StopWriter } from './stop-writer.ts'
@@ -104,9 +104,9 @@ export function writeEvict(writer: StopWriter): void {
     const key = formatKey(read, hop, step)
     const deletion =
       hop.store === inMemory
-        ? `${read}Memory.delete(${key})`
+        ? formatList(`${read}Memory.delete(`, [key], ')', isEffect ? 4 : 2)
         : `await ${formatCacheClient(context.board, hop.store!, key)}.del(${key})${isRepeated ? '' : '.catch(logError)'}`
-    return `${isEffect ? '  ' : ''}${deletion}${writer.mark('read')}`
+    return (isEffect ? indent(deletion) : deletion) + writer.mark('read')
   })
   writer.define(`Deletes the cached result of ${read} afterward.`, [
     `${isEffect ? '' : 'const rows = '}await ${writer.proceed()}`,
