@@ -132,7 +132,9 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
   await test.step('a failure lists its decisions, and an edit closes it', async () => {
     await submit('Stage 1 failed')
     const history = page.getByRole('list', { name: /^History of/ })
-    await expect(history).toContainText(/“Save link” commits.*sends the same request as A.*A second row/)
+    await expect(history).toContainText(
+      /“Save link” commits.*sends the same request as A.*A second row/,
+    )
     await expectAccessible()
     await button('Show all machines in this run').click()
     await expect(page.locator('.overview-step[data-harm=true]')).toContainText(

@@ -58,7 +58,7 @@ export const largeScaleAnswers: ExperimentAnswers = {
   ],
   'availability/failure-detection': [
     wrong('accepts only old terms', 'where term = $3', 'where term <> $$3'),
-    wrong('has no condition', 'where term = $3', ''),
+    wrong('has no condition', 'term from leadership where term = $3', '$$3 from leadership'),
   ],
   'availability/failure-recovery': [
     wrong('never takes a leader', "current.leader !== ''", "current.leader === ''"),
