@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest'
 import { findNoteRun } from '../../app/content/course/find-lesson-block.ts'
 import { listReasonsNotDone, locatePanes } from '../../app/content/course/verify-panes.ts'
 import { resolveRunReference } from '../../app/content/lesson/resolve-run-reference.ts'
+import { createCachedLessonRunner } from '../../app/content/lesson/run-cache.ts'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabCharts } from '../../workers/read-lab-charts.ts'
@@ -40,7 +41,9 @@ test('every experiment has a wrong answer', () => {
 
 test.each(experiments)('$address accepts only the correct answers', async ({ address, note }) => {
   const lab = readLabFiles(labsFolder, note.lesson!.lab)
-  await withLabSession(lab, async ({ runner, description }) => {
+  await withLabSession(lab, async ({ supervisor, description }) => {
+    // As in the window, the judge must reject an answer that throws.
+    const runner = createCachedLessonRunner(supervisor, lab, true, true)
     const run = resolveRunReference(findNoteRun(note)!, description)
     if (typeof run === 'string') throw new Error(run)
     const charts = readLabCharts(labsFolder, lab.id)

@@ -20,11 +20,15 @@ type ReportingRunner = (
   run: Parameters<LessonRunner>[0],
 ) => Promise<RunDoneReport & Awaited<ReturnType<LessonRunner>>>
 
-/** The runner throws if a run does not complete. With `history`, it records the changed rows. */
+/**
+ * The runner throws if a run has an error, unless it `allowsErrors`. With `history`, it records the
+ * changed rows.
+ */
 export function createCachedLessonRunner(
   supervisor: Pick<Supervisor, 'run' | 'query'>,
   lab: LabFiles,
   history = false,
+  allowsErrors = false,
 ): ReportingRunner {
   const cache = new Map<string, ReturnType<ReportingRunner>>()
   const execute: ReportingRunner = async (resolvedRun) => {
@@ -35,7 +39,7 @@ export function createCachedLessonRunner(
     })
     const done = await job.done
     const { run, result } = done
-    if (result.error !== null) throw new Error(result.error.message)
+    if (result.error !== null && !allowsErrors) throw new Error(result.error.message)
     const query = (sql: string): Promise<SqlQueryResult> =>
       supervisor.query(run, spec, { service: null, at: null, sql, rows: maxRows })
     return { ...done, trace, query }
