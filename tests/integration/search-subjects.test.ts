@@ -106,6 +106,14 @@ test.each([
   expect(places).toContainEqual({ kind: 'interview', challenge })
 })
 
+test.each(['stripe idempotency-key', 'stripe retry'])(
+  'a passage with every word of "%s" precedes the challenge for that product',
+  async (query) => {
+    const [first] = await search(query)
+    expect(first).toMatchObject({ kind: 'lesson', sentence: expect.stringContaining('Stripe') })
+  },
+)
+
 test('finds a worked answer by a product and by a follow-up question', async () => {
   const place = { kind: 'answer', challenge: 'url-shortener' }
   expect((await search('Bitly')).map((hit) => hit.place)).toContainEqual(place)

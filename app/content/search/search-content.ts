@@ -56,7 +56,7 @@ function findPartial({ texts, subjects }: ContentIndexes, query: string, context
 function findSubjects({ subjects, terms }: ContentIndexes, query: string, hits: Hits): Hits {
   if (terms.listNames(query).length > 0 || /["{=_]|\w\(|[a-z]\.[a-z]| '/i.test(query)) return []
   const listed = new Set(hits.filter(({ kind }) => kind === 'lab').map(({ lab }) => lab))
-  const needsEveryWord = hits.some(({ kind }) => kind === 'course')
+  const needsEveryWord = hits.some(({ kind }) => kind === 'course' || kind === 'lesson')
   return subjects?.find(query, needsEveryWord).filter(({ lab }) => !listed.has(lab)) ?? []
 }
 
