@@ -8,7 +8,7 @@ import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
-import { firstEquivalentVersion } from '../../app/design/challenge/platform.ts'
+import { challengePlatform } from '../../app/design/challenge/platform.ts'
 import { parseOwnBoard } from '../../app/design/model/own-challenge.ts'
 import type { StoredModelTest } from '../../app/design/model/test-types.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
@@ -55,8 +55,9 @@ const parseStored = (text: string, owner: BoardOwner): Board =>
 const toStoredSteps = (boards: readonly Board[]): unknown[] =>
   boards.slice(-maxUndoSteps).map((board) => JSON.parse(formatBoard(board)))
 
-/** The hash changes if the file is damaged, or if a release judges designs differently. */
-const hashTest = (test: unknown): string => hashText(JSON.stringify([firstEquivalentVersion, test]))
+/** The hash shows whether the file is damaged, and which platform version gave the result. */
+const hashTest = (version: number, test: unknown): string =>
+  hashText(JSON.stringify([version, test]))
 
 /** Returns the ID of the user's own design that a path in the data folder belongs to. */
 const findOwnId = (file: string): string[] =>
@@ -177,7 +178,7 @@ export class BoardStore {
   }
 
   saveTest(challenge: string, test: StoredModelTest): Promise<void> {
-    const text = `${JSON.stringify({ hash: hashTest(test), test })}\n`
+    const text = `${JSON.stringify({ hash: hashTest(challengePlatform.version, test), test })}\n`
     const file = testFiles[test.board ? 'board' : 'code']
     return this.#writer.save(this.#getPath({ challenge }, file), text)
   }
@@ -192,7 +193,9 @@ export class BoardStore {
   #readTest(challenge: string, file: string): StoredModelTest | null {
     try {
       const { hash, test } = JSON.parse(this.#readText({ challenge }, file, maxTestBytes))
-      return hash === hashTest(test) ? test : null
+      for (let version = challengePlatform.version; version > 0; version--)
+        if (hash === hashTest(version, test)) return { ...test, platformVersion: version }
+      return null
     } catch {
       return null
     }

@@ -99,7 +99,7 @@ test('judges a board, and explains a damaged one without changing it', () => {
 test.each([
   ['board.json', `"revision": ${version},`, ['--board']],
   ['system.ts', `revision: ${version},`, []],
-])('refuses an earlier revision in %s, and reports a missing one', (file, entry, flags) => {
+])('refuses an incompatible revision in %s, and reports others', (file, entry, flags) => {
   const folder = `revision-${file}`
   run('start', 'url-shortener', folder, ...flags)
   const practice = () => run('run', 'url-shortener', folder, '--trial', 'basic', '--json')
@@ -110,7 +110,13 @@ test.each([
     status: 2,
     stderr: expect.stringContaining(`set revision to ${version}`),
   })
-  edit(`${folder}/${file}`, earlier, '')
+  const compatible = entry.replace(`${version}`, '6')
+  edit(`${folder}/${file}`, earlier, compatible)
+  expect(practice()).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining(`written for revision 6, but revision ${version} applies`),
+  })
+  edit(`${folder}/${file}`, compatible, '')
   const { stdout, stderr } = practice()
   expect(stderr).toContain('names no revision, so the current rules apply')
   expect(JSON.parse(stdout)).toMatchObject({ platformVersion: version, runs: 1 })

@@ -240,7 +240,10 @@ const checks: readonly (readonly [pattern: string, check: FileCheck])[] = [
     async ({ client, text, groups: [challenge = ''] }) => {
       const { test } = JSON.parse(text)
       const mode = test.board ? 'board' : 'code'
-      expect((await client.readOwnTest({ challenge, mode })).test).toEqual(test)
+      expect((await client.readOwnTest({ challenge, mode })).test).toEqual({
+        ...test,
+        platformVersion: expect.any(Number),
+      })
     },
   ],
   [

@@ -4,7 +4,7 @@ import { hasCurrentRules } from '../../app/design/challenge/challenge-revision.t
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import type { JudgingRequest } from '../../app/design/challenge/judge-design.ts'
 import { parseSystem, systemFile } from '../../app/design/challenge/parse-system.ts'
-import { challengePlatform } from '../../app/design/challenge/platform.ts'
+import { challengePlatform, firstCompatibleVersion } from '../../app/design/challenge/platform.ts'
 import { type BoardDesign, buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { getKit } from '../../app/design/whiteboard/kit-library.ts'
 import { boardFile, maxBoardLength, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
@@ -15,10 +15,10 @@ import { readSourceText } from './read-code-folder.ts'
 import { isTestOrDeclaration, readModules } from './read-modules.ts'
 
 /**
- * Throws a {@link UsageError} if the board or the design in a folder names a revision that has
- * other rules than the current one.
+ * Throws a {@link UsageError} if the board or the design in a folder names a revision that is
+ * incompatible with the current one.
  */
-export function requireCurrentRevision(
+export function requireCompatibleRevision(
   folder: string,
   { spec }: Challenge,
   warn: (line: string) => void,
@@ -32,10 +32,15 @@ export function requireCurrentRevision(
   const { version } = challengePlatform
   if (revision === undefined) {
     warn(`${file} names no revision, so the current rules apply, which are revision ${version}.`)
-  } else if (!hasCurrentRules(revision)) {
+  } else if (revision < firstCompatibleVersion || revision > version) {
     throw new UsageError(
       `${file} is written for revision ${revision} of the challenge, but this version of Orrery ` +
         `has only revision ${version}. To use its rules, set revision to ${version} in that file.`,
+    )
+  } else if (!hasCurrentRules(revision)) {
+    warn(
+      `${file} is written for revision ${revision}, but revision ${version} applies, which can ` +
+        `give another result. To accept that, set revision to ${version} in that file.`,
     )
   }
 }

@@ -5,7 +5,7 @@ import type { ChallengePlatform } from './challenge-types.ts'
  * bottlenecks appear at rates at which every request can be executed.
  */
 export const challengePlatform: ChallengePlatform = {
-  version: 6,
+  version: 7,
   zones: ['a', 'b', 'c'],
   sizes: {
     small: { cores: 1, memoryKb: 16, price: 10 },
@@ -49,5 +49,8 @@ export const challengePlatform: ChallengePlatform = {
   limits: { instances: 16, databases: 8, caches: 4, partitions: 8 },
 }
 
-/** The first version that gives the same verdicts as the current one. Later ones reword texts. */
-export const firstEquivalentVersion = 5
+/** The first version that gives the same verdicts as the current one. */
+export const firstEquivalentVersion = 7
+
+/** The first version whose challenges ask for the same handlers as the current ones. */
+export const firstCompatibleVersion = 5

@@ -53,4 +53,6 @@ export interface StoredModelTest {
   readonly files: DesignFiles
   /** Absent if the test ran the learner's code. */
   readonly board?: Board | undefined
+  /** Set when the test is read from its file. */
+  readonly platformVersion?: number
 }

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { hasCurrentRules } from '../../../../app/design/challenge/challenge-revision.ts'
 import { usersService } from '../../../../app/design/challenge/count-calls.ts'
 import {
   listModelPromises,
@@ -66,6 +67,9 @@ export function Promises({ view, test }: PromisesProps) {
       {hasSteps && !test && <small>{t('model.resultLifetime')}</small>}
       {test?.isCurrent === false && <p className="caveat">{t('model.outdated')}</p>}
       {test?.isCurrent && <p className="dim">{describeTestResult(test.result)}</p>}
+      {test?.isCurrent && test.platformVersion && !hasCurrentRules(test.platformVersion) && (
+        <p className="caveat">{t('model.earlierResult')}</p>
+      )}
       {renderList(unmet)}
       {test && test.result.gaps.length > 0 && (
         <details open className="model-gaps">
