@@ -8,6 +8,8 @@ export interface Size {
 /** The point is the center. A segment of an arrow is a rectangle without width or height. */
 export interface Rect extends Point, Size {}
 
+export const placeAt = ({ width, height }: Size, { x, y }: Point): Rect => ({ x, y, width, height })
+
 export const overlaps = (a: Rect, b: Rect, margin = 0): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + margin &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + margin

@@ -1,12 +1,17 @@
 /** Puts each label beside its arrow, where it covers the least. */
 import { sum } from '../model/readings.ts'
-import { getSharedArea, listSegments, overlaps, type Rect, type Size } from './geometry.ts'
+import { getSharedArea, listSegments, overlaps, placeAt, type Rect, type Size } from './geometry.ts'
 import type { Path } from './route-arrows.ts'
 
 const gapPx = 5
 const shifts = [0, -0.1, 0.1, -0.2, 0.2, -0.3, 0.3, -0.4, 0.4]
 
-function listPlaces(path: Path, size: Size, isLoop: boolean): { rect: Rect; cost: number }[] {
+interface Place {
+  readonly rect: Rect
+  readonly cost: number
+}
+
+function listPlaces(path: Path, size: Size, isLoop: boolean): Place[] {
   // A label beside the short sides of a loop would seem to belong to a neighboring arrow.
   return listSegments(isLoop ? path.slice(1, -1) : path).flatMap(({ x, y, width, height }) =>
     shifts.flatMap((shift) =>
@@ -23,7 +28,7 @@ function listPlaces(path: Path, size: Size, isLoop: boolean): { rect: Rect; cost
         const sideCost = side === 0 ? 150 + overhangPx * 30 : 5 - 5 * side
         const cost =
           sideCost + Math.abs(shift) * 60 + overhangPx * (isLoop ? 0.2 : 2) - (width + height) / 20
-        return { rect: { ...size, ...center }, cost }
+        return { rect: placeAt(size, center), cost }
       }),
     ),
   )
@@ -36,11 +41,59 @@ const getDistance = (a: Rect, b: Rect): number =>
   )
 
 /** Returns whether a label runs along another arrow that is almost as near as its own. */
-function isNearer(label: Rect, line: Rect, own: Path): boolean {
-  const ownPx = Math.min(...listSegments(own).map((segment) => getDistance(label, segment)))
+function isNearer(label: Rect, line: Rect, ownDistancePx: number): boolean {
   const isAlong = line.height === 0 && Math.abs(label.x - line.x) < line.width / 2 + label.width / 4
-  return isAlong && getDistance(label, line) < ownPx + 24
+  return isAlong && getDistance(label, line) < ownDistancePx + 24
 }
+
+/** The segments are those of the label's own arrow and those of all other arrows. */
+interface Surroundings {
+  readonly ownSegments: readonly Rect[]
+  readonly otherSegments: readonly Rect[]
+  readonly boxes: readonly Rect[]
+  readonly bounds: Rect
+}
+
+/** Adds the cost of everything but the other labels. */
+function ratePlace({ rect, cost }: Place, surroundings: Surroundings): number {
+  const { ownSegments, otherSegments, boxes, bounds } = surroundings
+  const outside = rect.width * rect.height - getSharedArea(rect, bounds)
+  const covered = sum(boxes.map((box) => getSharedArea(rect, box)))
+  const touched = ownSegments.filter((line) => overlaps(rect, line))
+  // A label near another arrow could be read as that arrow's label.
+  const near = otherSegments.filter((line) => overlaps(rect, line, 14))
+  const crossed = near.filter((line) => overlaps(rect, line, 1))
+  const ownDistancePx = Math.min(...ownSegments.map((line) => getDistance(rect, line)))
+  const misleading = otherSegments.filter((line) => isNearer(rect, line, ownDistancePx))
+  return (
+    cost +
+    rect.height +
+    rect.width / 8 +
+    4 * (outside + covered) +
+    120 * (touched.length + near.length) +
+    400 * misleading.length +
+    900 * crossed.length
+  )
+}
+
+/** Returns the first of the cheapest places. `weight` is the cost of overlapping another label. */
+function choosePlace(places: readonly Place[], labels: readonly Rect[], weight: number): Rect {
+  let best = { rect: places[0]!.rect, cost: Number.POSITIVE_INFINITY }
+  for (const { rect, cost } of places) {
+    if (cost >= best.cost) continue
+    const near = labels.filter((other) => overlaps(rect, other, 8))
+    const total = cost + weight * sum(near.map((other) => 40 + getSharedArea(rect, other)))
+    if (total < best.cost) best = { rect, cost: total }
+  }
+  return best.rect
+}
+
+/** A short text has the same size at several widths. */
+const omitRepeatedSizes = (sizes: readonly Size[]): Size[] =>
+  sizes.filter(
+    (size) =>
+      size === sizes.find(({ width, height }) => width === size.width && height === size.height),
+  )
 
 /** A label has no text this close to its edge. */
 const leadingPx = 3
@@ -54,8 +107,11 @@ function uncover(label: Rect, obstacles: readonly Rect[], bounds: Rect): Rect {
   const isCovered = (rect: Rect) => obstacles.some((other) => overlaps(rect, other, -leadingPx))
   if (!isCovered(label)) return label
   const isInside = (rect: Rect) => getSharedArea(rect, bounds) >= rect.width * rect.height
-  const moved = nudges.map(({ x, y }) => ({ ...label, x: label.x + x, y: label.y + y }))
-  return moved.find((rect) => isInside(rect) && !isCovered(rect)) ?? label
+  for (const { x, y } of nudges) {
+    const moved = placeAt(label, { x: label.x + x, y: label.y + y })
+    if (isInside(moved) && !isCovered(moved)) return moved
+  }
+  return label
 }
 
 /** Each label has several sizes, because its text can wrap at different widths. */
@@ -69,28 +125,15 @@ export function placeLabels(
   const lines = [...paths].flatMap(([key, path]) => listSegments(path).map((at) => ({ key, at })))
   const labels = [...paths].flatMap(([key, path]) => {
     if (!sizes.has(key)) return []
-    const places = sizes
-      .get(key)!
+    const surroundings = {
+      ownSegments: listSegments(path),
+      otherSegments: lines.filter((line) => line.key !== key).map(({ at }) => at),
+      boxes,
+      bounds,
+    }
+    const places = omitRepeatedSizes(sizes.get(key)!)
       .flatMap((size) => listPlaces(path, size, loops.includes(key)))
-      .map(({ rect, cost }) => {
-        const outside = rect.width * rect.height - getSharedArea(rect, bounds)
-        const covered = sum(boxes.map((box) => getSharedArea(rect, box)))
-        // A label near another arrow could be read as that arrow's label.
-        const near = lines.filter((line) => overlaps(rect, line.at, line.key === key ? 0 : 14))
-        const crossed = near.filter((line) => line.key !== key && overlaps(rect, line.at, 1))
-        const misleading = lines.filter((line) => line.key !== key && isNearer(rect, line.at, path))
-        return {
-          rect,
-          cost:
-            cost +
-            rect.height +
-            rect.width / 8 +
-            4 * (outside + covered) +
-            120 * near.length +
-            400 * misleading.length +
-            900 * crossed.length,
-        }
-      })
+      .map((place) => ({ rect: place.rect, cost: ratePlace(place, surroundings) }))
     return { key, places }
   })
   const placed = new Map<string, Rect>()
@@ -98,12 +141,7 @@ export function placeLabels(
   for (const weight of [0.05, 0.5, 4, 4]) {
     for (const { key, places } of labels) {
       placed.delete(key)
-      const others = [...placed.values()]
-      const costs = places.map(({ rect, cost }) => {
-        const near = others.filter((other) => overlaps(rect, other, 8))
-        return cost + weight * sum(near.map((other) => 40 + getSharedArea(rect, other)))
-      })
-      placed.set(key, places[costs.indexOf(Math.min(...costs))]!.rect)
+      placed.set(key, choosePlace(places, [...placed.values()], weight))
     }
   }
   for (const [key, rect] of placed) {

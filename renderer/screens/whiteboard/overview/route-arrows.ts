@@ -9,6 +9,8 @@ export type Path = readonly Point[]
 
 /** Each cost is the length of a detour that is equally bad. */
 const costsPx = { bend: 70, crossing: 160, sharedLine: 900, box: 4000, shortEnd: 300 }
+/** A path that comes this near touches the obstacle. */
+const marginsPx = { box: 10, line: 9 }
 const clearancePx = 20
 const loopPx = 30
 const portOffsetsPx = [0, -18, 18]
@@ -65,6 +67,32 @@ function listPaths(a: Rect, b: Rect, boxes: readonly Rect[]): { path: Path; cost
   return paths
 }
 
+interface Obstacles {
+  readonly boxes: readonly Rect[]
+  readonly lines: readonly Rect[]
+}
+
+/**
+ * Returns a function that omits the obstacles far from a segment's row or column. An arrow has
+ * thousands of possible paths on a large board, but their segments share few rows and columns.
+ */
+function indexObstacles(all: Obstacles): (segment: Rect) => Obstacles {
+  const [rows, columns] = [new Map<number, Obstacles>(), new Map<number, Obstacles>()]
+  return (segment) => {
+    if (segment.width > 0 && segment.height > 0) return all
+    const isLevel = segment.height === 0
+    const [known, position] = isLevel ? [rows, segment.y] : [columns, segment.x]
+    if (!known.has(position)) {
+      const extended = { ...segment, [isLevel ? 'width' : 'height']: Number.POSITIVE_INFINITY }
+      known.set(position, {
+        boxes: all.boxes.filter((box) => overlaps(extended, box, marginsPx.box)),
+        lines: all.lines.filter((line) => overlaps(extended, line, marginsPx.line)),
+      })
+    }
+    return known.get(position)!
+  }
+}
+
 function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect[]): Path {
   const start = transpose(a)
   const vertical = listPaths(start, a === b ? start : transpose(b), boxes.map(transpose)).map(
@@ -73,6 +101,7 @@ function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect
       path: item.path.map(({ x, y }) => ({ x: y, y: x })),
     }),
   )
+  const findObstacles = indexObstacles({ boxes, lines })
   let best = { path: [] as Path, costPx: Number.POSITIVE_INFINITY }
   for (let { path, costPx } of [...listPaths(a, b, boxes), ...vertical]) {
     if (costPx >= best.costPx) continue
@@ -81,11 +110,13 @@ function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect
     costPx += sum(lengths) + (Math.min(...lengths) < clearancePx - 2 ? costsPx.shortEnd : 0)
     for (const segment of segments) {
       if (costPx >= best.costPx) break
-      for (const box of boxes)
-        if (overlaps(segment, box, box === a || box === b ? -1 : 10)) costPx += costsPx.box
-      for (const line of lines) {
+      const near = findObstacles(segment)
+      for (const box of near.boxes)
+        if (overlaps(segment, box, box === a || box === b ? -1 : marginsPx.box))
+          costPx += costsPx.box
+      for (const line of near.lines) {
         const isParallel = (line.width === 0) === (segment.width === 0)
-        if (!overlaps(segment, line, 9)) continue
+        if (!overlaps(segment, line, marginsPx.line)) continue
         // A crossing near the end of a horizontal line leaves room for that line's label.
         const toEndPx = Math.max(0, line.width / 2 - Math.abs(segment.x - line.x))
         costPx += isParallel ? costsPx.sharedLine : costsPx.crossing + toEndPx / 4
