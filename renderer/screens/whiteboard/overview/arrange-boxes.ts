@@ -7,7 +7,8 @@ import type { Point } from '../../../../app/design/whiteboard/board-types.ts'
 import { sum } from '../model/readings.ts'
 import { findFreePlace, listSegments, overlaps, type Rect, type Size } from './geometry.ts'
 import { balancer, getOverviewKey, vacancy } from './list-legs.ts'
-import type { OverviewGraph } from './overview-graph.ts'
+import type { OverviewArrow, OverviewGraph } from './overview-graph.ts'
+import { Shortlist } from './shortlist.ts'
 
 /** The room in a window of 1280 × 720. A larger window has the same arrangement. */
 export const page: Size = { width: 930, height: 425 }
@@ -19,6 +20,8 @@ const minGapPx = 36
 export const vacancyGapPx = 110
 /** The width that the label of a horizontal arrow needs. */
 export const gapsPx = { entry: minGapPx, idle: 60, calls: 160, standby: 64, replication: 90 }
+/** The cost of an arrangement that fits the page. It grows with one that does not. */
+const pageCost = 30
 const preferredRows: Readonly<Record<string, number>> = { cache: -1, broker: 1, database: 0 }
 
 /** The column and the row of each box. The entry service is at the origin. */
@@ -74,6 +77,20 @@ function listTracks(
 const covers = ({ x, y, width, height }: Rect, cell: Point): boolean =>
   Math.abs(x - cell.x) <= width / 2 && Math.abs(y - cell.y) <= height / 2
 
+const getWeight = ({ kind, legs }: OverviewArrow): number =>
+  kind === 'standby' ? 2 : 1 + legs.length / 8
+
+/** Returns a lower bound of the cost after {@link addBox}, from the lengths of the arrows alone. */
+function estimateCost(graph: OverviewGraph, before: Arrangement, key: string, cell: Point): number {
+  let { cost } = before
+  for (const arrow of graph.arrows) {
+    if (arrow.from !== key && arrow.to !== key) continue
+    const other = before.cells.get(arrow.from === key ? arrow.to : arrow.from)
+    if (other) cost += getWeight(arrow) * (Math.abs(cell.x - other.x) + Math.abs(cell.y - other.y))
+  }
+  return cost
+}
+
 /** Adds a box, with the cost of its arrows to the boxes that are already placed. */
 function addBox(graph: OverviewGraph, before: Arrangement, key: string, cell: Point): Arrangement {
   const cells = new Map(before.cells).set(key, cell)
@@ -105,8 +122,7 @@ function addBox(graph: OverviewGraph, before: Arrangement, key: string, cell: Po
     })
     const best = options.sort((first, second) => first.penalty - second.penalty)[0]!
     lines.push(...best.segments)
-    const weight = arrow.kind === 'standby' ? 2 : 1 + arrow.legs.length / 8
-    cost += weight * (best.penalty + Math.abs(a.x - b.x) + Math.abs(a.y - b.y))
+    cost += getWeight(arrow) * (best.penalty + Math.abs(a.x - b.x) + Math.abs(a.y - b.y))
     // Requests flow to the right, and a long label has more room on a horizontal arrow.
     if (b.x < a.x) cost += 0.8
     if (a.x === b.x) cost += 0.2 * arrow.legs.length
@@ -132,24 +148,26 @@ function chooseCells(graph: OverviewGraph, sizes: ReadonlyMap<string, Size>): Ce
     y: (index % rows) - 1,
   }))
   const beamWidth = others.length > 12 ? 4 : 100
-  const rate = (arrangement: Arrangement) => {
+  const rate = (arrangement: Arrangement): number => {
     const [width, height] = (['x', 'y'] as const).map(
       (axis) => listTracks(graph, sizes, arrangement.cells, axis).totalPx,
     )
     const overflow = Math.max(1, width! / page.width, height! / page.height)
-    return { arrangement, total: arrangement.cost + 30 * overflow }
+    return arrangement.cost + pageCost * overflow
   }
   for (const key of others) {
-    beam = beam
-      .flatMap((before) => {
-        const used = [...before.cells.values()]
-        return grid
-          .filter((cell) => used.every(({ x, y }) => x !== cell.x || y !== cell.y))
-          .map((cell) => rate(addBox(graph, before, key, cell)))
-      })
-      .sort((a, b) => a.total - b.total)
-      .slice(0, beamWidth)
-      .map(({ arrangement }) => arrangement)
+    const best = new Shortlist<Arrangement>(beamWidth)
+    for (const before of beam) {
+      const used = [...before.cells.values()]
+      for (const cell of grid) {
+        if (used.some(({ x, y }) => x === cell.x && y === cell.y)) continue
+        // Most cells are ruled out before their arrows or their tracks are computed.
+        if (!best.accepts(estimateCost(graph, before, key, cell) + pageCost)) continue
+        const arrangement = addBox(graph, before, key, cell)
+        if (best.accepts(arrangement.cost + pageCost)) best.add(arrangement, rate(arrangement))
+      }
+    }
+    beam = best.items
   }
   return beam[0]!.cells
 }
