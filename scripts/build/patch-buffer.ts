@@ -67,5 +67,52 @@ function createBuffersFromSubclass(source: string): string {
     .replaceAll('Object.setPrototypeOf(buf, Buffer.prototype)', '')
 }
 
+/** For a shorter text, a call to the host takes longer than the package's own loop. */
+const minNativeLength = 256
+
+/** Each function first tries a shortcut. Invalid text and truncated writes take the usual path. */
+const shortcuts: readonly (readonly [start: string, shortcut: string])[] = [
+  [
+    'function utf8ToBytes (string, units) {\n  units = units || Infinity',
+    `if (string.length >= ${minNativeLength} && string.isWellFormed()) {
+      const encoded = new NativeEncoder().encode(string)
+      if (encoded.length <= units) return encoded
+    }`,
+  ],
+  [
+    'function utf8Slice (buf, start, end) {',
+    `if (end - start >= ${minNativeLength}) {
+      const decoder = new NativeDecoder('utf-8', { fatal: true, ignoreBOM: true })
+      try {
+        return decoder.decode(buf.subarray(start, end))
+      } catch {}
+    }`,
+  ],
+  [
+    'function blitBuffer (src, dst, offset, length) {',
+    `if (src instanceof Uint8Array) {
+      const copied = src.subarray(0, Math.min(length, dst.length - offset))
+      dst.set(copied, offset)
+      return copied.length
+    }`,
+  ],
+]
+
+const nativeCodecSource = `
+const NativeEncoder = TextEncoder
+const NativeDecoder = TextDecoder`
+
+/** The package converts UTF-8 one character at a time, which is slow in instrumented code. */
+function convertLongTextsNatively(source: string): string {
+  let patched = source
+  for (const [start, shortcut] of shortcuts) {
+    if (!patched.includes(start)) throw new Error(`Cannot patch the buffer package: no ${start}.`)
+    patched = patched.replace(start, `${start}\n${shortcut}`)
+  }
+  return patched + nativeCodecSource
+}
+
 export const patchBuffer = (source: string): string =>
-  createBuffersFromSubclass(addArgumentErrorCode(addBase64UrlEncoding(source)))
+  convertLongTextsNatively(
+    createBuffersFromSubclass(addArgumentErrorCode(addBase64UrlEncoding(source))),
+  )

@@ -1,5 +1,22 @@
 import { Buffer as ImportedBuffer } from 'node:buffer'
 
+/** Long texts are converted by the host, unless they are invalid or do not fit. */
+function probeLongTexts() {
+  const ends = ['', 'ü€😀', '\ud83d', '\ude00x']
+  const texts = ends.map((end) => `\ufeff${'a'.repeat(300)}${end}`)
+  const valid = Buffer.from(texts[1]!)
+  const target = Buffer.alloc(320)
+  return {
+    encoded: texts.map((text) => [Buffer.byteLength(text), Buffer.from(text).toString('hex')]),
+    decoded: [valid.toString(), valid.toString('utf8', 1), valid.toString('utf8', 3, 305)],
+    written: [
+      [target.write(texts[1]!, 4), target.toString('hex')],
+      [target.write(texts[1]!, 0, 280), target.toString('hex')],
+      [target.write(texts[1]!, 14), target.toString('hex')],
+    ],
+  }
+}
+
 export async function probe() {
   const encodings = ['utf8', 'utf16le', 'latin1', 'hex', 'base64', 'base64url'] as const
   const bytes = Buffer.from('ü?>~ÿþ😀')
@@ -28,6 +45,7 @@ export async function probe() {
         return `${(error as { code: string }).code} ${(error as Error).message}`
       }
     }),
+    longTexts: probeLongTexts(),
     isGlobal: ImportedBuffer === Buffer,
   }
 }
