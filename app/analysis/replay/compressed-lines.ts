@@ -38,7 +38,10 @@ export async function compressToLines(
 
 /** Returns null if the data exceeds the size limit. Rejects if the lines are damaged. */
 export async function decompressLines(lines: readonly string[]): Promise<Uint8Array | null> {
-  const deflated = Uint8Array.from(atob(lines.join('')), (character) => character.charCodeAt(0))
+  const binary = atob(lines.join(''))
+  // `Uint8Array.from` with a callback is many times slower than this loop.
+  const deflated = new Uint8Array(binary.length)
+  for (let at = 0; at < binary.length; at++) deflated[at] = binary.charCodeAt(at)
   return transformBytes(deflated, DecompressionStream)
 }
 

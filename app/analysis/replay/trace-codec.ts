@@ -48,14 +48,7 @@ export function packTrace(trace: TraceReader): Uint8Array | null {
   const end = tables.put(modules ? [trace.names, lanes, modules] : [trace.names, lanes], 0)
   if (end < 0) return null
   output.bytes(tables.bytes, 0, end)
-  for (const { name, from } of columns) {
-    let previous = 0
-    for (let row = 1; row <= trace.count; row++) {
-      const value = getCell(trace, name, row)
-      output.difference(value, from(previous, row))
-      previous = value
-    }
-  }
+  for (const column of columns) writeColumn(output, column, trace)
   for (let row = 1; row <= trace.count; row++) {
     const offset = trace.payloadPosition(row)
     if (offset === 0) {
@@ -71,10 +64,35 @@ export function packTrace(trace: TraceReader): Uint8Array | null {
   return output.toBytes()
 }
 
-type Column = (typeof columns)[number]['name']
+type Column = (typeof columns)[number]
 
-function getCell(trace: TraceReader, column: Column, row: number): number {
-  return trace.chunks[Math.floor((row - 1) / traceChunkRows)]![column][(row - 1) % traceChunkRows]!
+/** Returns the cells of a column in each chunk, up to the last row. */
+const listCells = ({ chunks, count }: TraceReader, { name }: Column) =>
+  chunks.map((chunk, index) => chunk[name].subarray(0, Math.max(0, count - index * traceChunkRows)))
+
+function writeColumn(output: VarintWriter, column: Column, trace: TraceReader): void {
+  let previous = 0
+  let row = 1
+  for (const cells of listCells(trace, column)) {
+    for (let index = 0; index < cells.length; index++, row++) {
+      const value = cells[index]!
+      output.difference(value, column.from(previous, row))
+      previous = value
+    }
+  }
+}
+
+function readColumn(input: VarintReader, column: Column, into: TraceReader): void {
+  let previous = 0
+  let row = 1
+  for (const cells of listCells(into, column)) {
+    for (let index = 0; index < cells.length; index++, row++) {
+      const value = input.difference(column.from(previous, row))
+      assertValid(isValidCell(column.name, value, previous, row, into))
+      cells[index] = value
+      previous = value
+    }
+  }
 }
 
 /** Fills an empty reader. Throws if the bytes are not a valid packed trace. */
@@ -90,23 +108,15 @@ export function unpackTrace(bytes: Uint8Array, into: TraceReader): TraceReader {
   for (let rows = 0; rows < count; rows += traceChunkRows) {
     into.chunks.push(createTraceChunkViews(new ArrayBuffer(traceChunkBytes)))
   }
-  for (const { name, from } of columns) {
-    let previous = 0
-    for (let row = 1; row <= count; row++) {
-      const value = input.difference(from(previous, row))
-      assertValid(isValidCell(name, value, previous, row, into))
-      into.chunks[Math.floor((row - 1) / traceChunkRows)]![name][(row - 1) % traceChunkRows] = value
-      previous = value
-    }
-  }
+  into.count = count
+  for (const column of columns) readColumn(input, column, into)
   readPayloads(input, count, into)
   assertValid(input.offset === bytes.length)
-  into.count = count
   return into
 }
 
 function isValidCell(
-  column: Column,
+  column: Column['name'],
   value: number,
   previous: number,
   row: number,

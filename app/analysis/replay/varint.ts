@@ -34,7 +34,7 @@ export class VarintWriter {
     this.#reserve(8)
     let remaining = value
     while (remaining >= 128) {
-      this.#bytes[this.#length++] = (remaining % 128) + 128
+      this.#bytes[this.#length++] = (remaining & 127) + 128
       remaining = Math.floor(remaining / 128)
     }
     this.#bytes[this.#length++] = remaining
@@ -76,7 +76,7 @@ export class VarintReader {
     for (let scale = 1; scale <= 2 ** 49; scale *= 128) {
       const byte = this.data[this.offset++]
       if (byte === undefined) throw new Error('replay: unexpected end of data')
-      value += (byte % 128) * scale
+      value += (byte & 127) * scale
       if (byte < 128) return value
     }
     throw new Error('replay: a number is too long')
@@ -85,8 +85,10 @@ export class VarintReader {
   difference(from: number): number {
     const code = this.number()
     const base = isDeltaEncodable(from) ? from : 0
-    if (code % 4 === 0) return base + code / 4
-    if (code % 4 === 2) return base - (code + 2) / 4
+    // A mask gives the exact low bits of any integer, and `%` is slow for doubles.
+    const lowBits = code & 3
+    if (lowBits === 0) return base + code / 4
+    if (lowBits === 2) return base - (code + 2) / 4
     if (code !== 1 || this.offset + 8 > this.data.length)
       throw new Error('replay: invalid number encoding')
     const double = this.data.slice(this.offset, this.offset + 8)
