@@ -1,7 +1,5 @@
 /** Runs transactions that lock the same three rows, with few connections and with many. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
-import { createTemporaryFolder, timeCommand } from './command-line.ts'
+import { timeCommand, writeLab } from './command-line.ts'
 import type { Sample } from './suites.ts'
 
 const formatDefinition = (
@@ -21,12 +19,7 @@ handle('take', (n: number) => db.transaction(async (tx) => {
   await tx.query('update stock set count = count - 1 where id = $1', [n % 3])
 }))`
 
-function timeRun(sessions: number): number {
-  const folder = path.join(createTemporaryFolder(), 'locks')
-  mkdirSync(path.join(folder, 'services'), { recursive: true })
-  writeFileSync(path.join(folder, 'lab.ts'), formatDefinition(sessions))
-  writeFileSync(path.join(folder, 'services', 'stock.ts'), service)
-  return timeCommand('run', folder)
-}
+const timeRun = (sessions: number): number =>
+  timeCommand('run', writeLab('locks', formatDefinition(sessions), { stock: service }))
 
 export const measure = (): Sample => ({ 'locks-usual': timeRun(4), locks: timeRun(50) })

@@ -332,6 +332,49 @@ export const suites: readonly Suite[] = [
     ],
   },
   {
+    name: 'whiteboard',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'board-rename',
+        title: 'Typing a letter of a name on the largest board',
+        unit: cpu,
+        baseline: { id: 'board-rename-usual', name: 'the starting board' },
+      },
+      {
+        id: 'board-arrange',
+        title: 'Arranging the last reference board of `file-sync`',
+        unit: cpu,
+        baseline: { id: 'board-arrange-usual', name: 'the starting board' },
+      },
+    ],
+  },
+  {
+    name: 'streams',
+    rows: [
+      {
+        id: 'stream',
+        title: 'Streaming 50 MiB of text between two services, on the command line',
+        baseline: { id: 'stream-usual', name: 'a hundredth of it' },
+      },
+    ],
+  },
+  {
+    name: 'replays',
+    rows: [
+      {
+        id: 'replay-save',
+        title: 'Running and saving 150,000 events on the command line',
+        baseline: { id: 'replay-save-usual', name: '1,500 events' },
+      },
+      {
+        id: 'replay-open',
+        title: 'Replaying that file',
+        baseline: { id: 'replay-open-usual', name: '1,500 events' },
+      },
+    ],
+  },
+  {
     name: 'large',
     rows: [
       {
