@@ -41,6 +41,8 @@ const files = positionals.filter(isReplayPath).map(resolveReplayPath)
 const chromiumFolder = createChromiumFolder()
 const log = new LogFile(path.join(chromiumFolder, 'logs', 'orrery.log'))
 
+// The page reaches no network, so a process for Chromium's network service would only take memory.
+app.commandLine.appendSwitch('enable-features', 'NetworkServiceInProcess2')
 logErrors(log)
 registerAppScheme()
 // Chromium's files are kept separate from the user's files.

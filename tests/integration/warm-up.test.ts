@@ -40,13 +40,25 @@ test('delays a request by at most one warm-up step and releases unused resources
   await enqueue(async () => expect(prepare).toHaveBeenCalledTimes(1))
   await ready
   expect(prepare).toHaveBeenCalledTimes(2)
-  expect(warm).toHaveBeenCalledTimes(1)
+  expect(warm).toHaveBeenCalledTimes(2)
   // After 50 ms of inactivity, everything is released. The next request warms up again.
   const close = vi.spyOn(host.pool, 'close')
   await vi.waitFor(() => expect(close).toHaveBeenCalled(), timeout)
   await queue
   await readiness.notifyActivity()
-  expect(warm).toHaveBeenCalledTimes(2)
+  expect(warm).toHaveBeenCalledTimes(3)
+  host.pool.close()
+})
+
+test('starts no spare database after a real run', { timeout }, async () => {
+  const host = new SimulationRunner({
+    realm: out('workers', 'realm.js'),
+    image: out('postgres', 'image.bin'),
+  })
+  await host.prepare({ lab: { id: 'shop', files: labFiles }, ...spec })
+  const warm = vi.spyOn(host.pool, 'warm')
+  await new WarmUpScheduler(host, (task) => task()).notifyActivity()
+  expect(warm).not.toHaveBeenCalled()
   host.pool.close()
 })
 

@@ -37,6 +37,8 @@ import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
  * messages.
  */
 const sliceMs = 10
+/** An event with a SQL statement can take several milliseconds. */
+const eventsPerClockRead = 16
 /**
  * A rehearsal that is not ready after this many events is waiting for something that will not
  * happen.
@@ -263,7 +265,7 @@ export class SimulationRunner {
           let count = 0
           while (!sim.finished && !shouldStop() && !this.stopping) {
             if (sim.step()) drain()
-            if ((++count & 255) === 0 && performance.now() > until) {
+            if (++count % eventsPerClockRead === 0 && performance.now() > until) {
               onSlice()
               setImmediate(runSlice)
               return

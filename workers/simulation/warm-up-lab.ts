@@ -15,15 +15,35 @@ handle('ask', async (order) => {
 })
 `
 
+/** V8 compiles each function of PostgreSQL at its first call, so this uses the common features. */
 const databaseBackSource = `import { db, handle, subscribe, work } from 'orrery'
-await db.migrate('create table orders (id text primary key, size integer not null)')
+await db.migrate(\`
+  create table sizes (size integer primary key check (size > 0), name text not null unique);
+  insert into sizes select n, 'size ' || n from generate_series(1, 10) as n;
+  create table orders (
+    position bigint generated always as identity,
+    id text primary key,
+    size integer not null references sizes,
+    status text not null default 'new' check (status in ('new', 'sent')),
+    details jsonb not null,
+    token uuid not null default gen_random_uuid(),
+    due_at timestamptz not null default now() + interval '1 second'
+  );
+  create index on orders (due_at, position)\`)
 handle('answer', async ({ id, size }) => {
   await work(0.2)
   await db.transaction(async (tx) => {
-    await tx.query('insert into orders values ($1, $2)', [id, size])
+    await tx.query(
+      'insert into orders (id, size, details) values ($1, $2, $3) on conflict do nothing',
+      [id, size, JSON.stringify({ size })],
+    )
+    await tx.query('select * from orders order by due_at limit 1 for update skip locked')
   })
-  await db.query('update orders set size = size + 1 where id = $1', [id])
-  const { rows } = await db.query('select * from orders where id = $1', [id])
+  await db.query('update orders set size = size + 1 where id = any($1) returning *', [[id]])
+  const { rows } = await db.query(
+    'select size, count(*), sum(size) from orders join sizes using (size) where id = $1 group by 1',
+    [id],
+  )
   return rows[0]
 })
 subscribe('asked', async ({ id }) => {
@@ -42,16 +62,11 @@ subscribe('asked', () => {
 })
 `
 
-const sqlCheckSource = `,
-  always('in SQL', sql\`
-    select m.event as event, 'odd' as because
-    from orders o join messages m on m.payload ->> 'id' = o.id where o.size < 0\`)`
-
-const buildChecksSource = (hasSqlCheck: boolean) => `import { always, sql } from 'orrery'
+const checksSource = `import { always } from 'orrery'
 export default [
   always('in code', (run) =>
     run.requests().filter(({ outcome }) => outcome === 'lost').map(({ event }) => ({ event }))
-  )${hasSqlCheck ? sqlCheckSource : ''}
+  )
 ]
 `
 
@@ -68,12 +83,12 @@ export default lab({
 })
 `
 
-/** Creates the lab with a database and a SQL check, or with neither and a higher load. */
+/** Creates the lab with a database, or without one and with a higher load. */
 export const createWarmUpLab = (hasDatabase: boolean): LabFiles => ({
   id: 'warm',
   files: {
-    'lab.ts': hasDatabase ? buildLabSource('{ database: true }', 20) : buildLabSource('{}', 1_000),
-    'checks.ts': buildChecksSource(hasDatabase),
+    'lab.ts': hasDatabase ? buildLabSource('{ database: true }', 5) : buildLabSource('{}', 1_000),
+    'checks.ts': checksSource,
     'services/front.ts': frontSource,
     'services/back.ts': hasDatabase ? databaseBackSource : statelessBackSource,
   },

@@ -37,8 +37,10 @@ export class WarmUpScheduler {
     this.#enqueue = enqueue
     this.#idleMs = idleMs
     const run = (hasDatabase: boolean) => () => executeWarmUpRun(runner, hasDatabase)
-    // Each database takes about 30 MB, so the preparation of a lab starts any further ones.
-    this.#steps = [run(false), () => runner.pool.warm(), run(true)]
+    // A real run that came first has started the databases that it needs.
+    const database = async () => (runner.pool.isUsed ? undefined : runner.pool.warm())
+    // Each database takes about 20 MB, so the preparation of a lab starts any beyond the second.
+    this.#steps = [run(false), database, run(true), database]
   }
 
   /** Signals a current or expected request. Resolves when the warm-up has finished. */

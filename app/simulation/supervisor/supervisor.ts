@@ -47,7 +47,7 @@ const handOverMs = 400
 /** A process caches the databases of about this many setups. */
 const maxSetupKeys = 3
 /** An idle process that uses more memory than this is replaced, because it cannot shrink. */
-const maxIdleMemoryMb = 350
+const maxIdleMemoryMb = 300
 /** Its replacement repeats the last run that succeeded within this time. */
 const maxRepeatedMs = 3_000
 /** The last process ends after this much further idle time. */

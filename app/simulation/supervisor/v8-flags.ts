@@ -9,5 +9,7 @@ export const noCodeGenerationFlag = '--disallow-code-generation-from-strings'
 
 export const labProcessFlags: readonly string[] = [
   `--max-old-space-size=${defaultRunLimits.memoryMb}`,
+  // Under so high a limit, V8 would let the garbage grow to three times the live objects.
+  '--heap-growing-percent=30',
   noCodeGenerationFlag,
 ]
