@@ -309,7 +309,13 @@ describe('a silent crash', () => {
   test("of a consumer delays its message by the SDK's timeout", () =>
     expectLog({ app }, ['1', '4'], { faults: crash('app', 100) }))
 
-  test("of the broker is refused with the SDK's messaging", async () => {
+  test.each([
+    ['before', app],
+    [
+      'only after',
+      createApp("await sleep(600); await publish('jobs', 1)", "import { publish } from 'orrery'"),
+    ],
+  ])("of the broker is refused if the SDK's messaging is used %s it", async (_, app) => {
     expect((await simulate({ app }, { faults: crash('broker') })).error).toContain('Remove silent')
   })
 

@@ -84,7 +84,7 @@ export class ResultsFolder {
   #useNewFolder(): void {
     const unused = chooseUnusedPath(this.#requested)
     this.#notify(
-      `${this.#path} has files that were added or changed outside this command, ` +
+      `${this.#path} has results of an earlier version, or files that were added or changed, ` +
         `so all results go to ${unused}.`,
     )
     this.#path = unused

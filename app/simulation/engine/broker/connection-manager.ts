@@ -25,22 +25,29 @@ import {
   type PendingBrokerDeclaration,
 } from './topology-declarations.ts'
 
+type Broker = BrokerEndpoint & { readonly isUnreachable: boolean }
+
+const silentCrashRefusal =
+  "Cannot simulate a silent crash of the broker while a service uses the SDK's messaging functions. Remove silent from the fault, or use a client such as amqplib."
+
 export class BrokerConnectionManager {
   readonly groupWarnings = new ConsumerGroupWarnings()
   readonly #sim: SimulationContext
-  readonly #broker: BrokerEndpoint
+  readonly #broker: Broker
   /** The current connection of each instance that has used the broker. */
   readonly #open = new Map<ServiceInstance, BrokerConnection>()
   /** Consumers that were removed from a group and cannot rejoin until their handlers return. */
   readonly #busyMembers = new Map<BrokerSubscriber, PendingSubscription>()
 
-  constructor(sim: SimulationContext, broker: BrokerEndpoint) {
+  constructor(sim: SimulationContext, broker: Broker) {
     this.#sim = sim
     this.#broker = broker
   }
 
-  get clients(): Iterable<ServiceInstance> {
-    return this.#open.keys()
+  /** Ends the run if the broker has crashed silently and an instance has a connection. */
+  refuseSilentCrash(): void {
+    if (this.#broker.isUnreachable && this.#open.size > 0)
+      this.#sim.end({ code: 'limit', message: silentCrashRefusal })
   }
 
   /**
@@ -55,6 +62,7 @@ export class BrokerConnectionManager {
       partition === null && !this.#broker.core.isDown,
     )
     this.#open.set(instance, connection)
+    this.refuseSilentCrash()
     if (partition !== null) this.#scheduleConnect(connection, partition.until, 0)
     return connection
   }

@@ -25,9 +25,6 @@ export const isBrokerTarget = (
   target: string,
 ): boolean => target === 'broker' && !deployment.services.has(target)
 
-const silentCrashRefusal =
-  "Cannot simulate a silent crash of the broker while a service uses the SDK's messaging functions. Remove silent from the fault, or use a client such as amqplib."
-
 /** Breaks all connections and discards non-durable state. */
 export function crashBroker(sim: BrokerOutageContext, isSilent = false): void {
   takeBrokerDown(sim, isSilent ? 'silent crash' : 'crash')
@@ -47,9 +44,8 @@ function takeBrokerDown(sim: BrokerOutageContext, cause: 'crash' | 'silent crash
   sim.payload(cause === 'stop' ? plannedStopReason : crashReason)
   core.isDown = true
   sim.messaging.capacity?.dropWaiting()
-  const [sdkClient] = connections.clients
-  if (isSilent && sdkClient !== undefined) sim.end({ code: 'limit', message: silentCrashRefusal })
   sim.messaging.isUnreachable = isSilent
+  connections.refuseSilentCrash()
   connections.breakAll(row)
   if (cause === 'stop') sim.messaging.sockets?.closeForBrokerStop(row)
   else sim.messaging.sockets?.resetAfterBrokerCrash(row)

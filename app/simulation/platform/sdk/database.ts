@@ -79,7 +79,8 @@ export function createDatabaseBindings(
       const onError = (fields: DatabaseErrorFields) => {
         // The SQLSTATE 0A000 means that a feature is not supported.
         if (fields.code === '0A000') {
-          warnAboutLimit(site, `The database refused a statement: ${fields.message}.`)
+          const reason = fields.message.replace(/\.$/, '')
+          warnAboutLimit(site, `The database refused a statement: ${reason}.`)
         }
         reject(createDatabaseError(fields, instance.program, line))
       }

@@ -276,6 +276,11 @@ export function defineClientRequest(
   }
   const advice = 'It does not model TCP connections.'
   refuseMissingMembers(ClientRequest.prototype, 'a client request', missingMembers, advice)
-  refuseMissingSettings(ClientRequest.prototype, 'a client request', missingSettings, advice)
+  refuseMissingSettings(
+    ClientRequest.prototype,
+    'a client request',
+    missingSettings,
+    'Remove the setting.',
+  )
   return ClientRequest
 }

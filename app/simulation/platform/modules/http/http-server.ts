@@ -154,7 +154,7 @@ export function createHttpServer(
     Object.defineProperty(server, name, { get: () => value, set, configurable: true })
   }
   refuseMissingMembers(server, 'a server', 'listen', 'Call serve() again.')
-  refuseMissingSettings(server, 'a server', missingSettings, 'It does not model TCP connections.')
+  refuseMissingSettings(server, 'a server', missingSettings, 'Remove the setting.')
   httpServerStates.set(server, state)
   /** Returns the port. */
   const listen = (
