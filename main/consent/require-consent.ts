@@ -56,9 +56,9 @@ export function guardSupervisorWithConsent(
       const { message } = createConsentError(pending)
       return { type: 'described', run: 0, lab: null, error: { code: 'lab', message } }
     },
-    prepare: (spec) => {
+    prepare: (spec, role) => {
       check(spec)
-      return supervisor.prepare(spec)
+      return supervisor.prepare(spec, role)
     },
     prepareGrading: (solution) => {
       check(solution)

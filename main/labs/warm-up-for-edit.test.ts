@@ -26,5 +26,5 @@ test.each([
   })
   await warmUpForEdit({ prepare }, spec, 'lib/new-file.ts')
   expect(prepare).toHaveBeenCalledTimes(count)
-  expect(prepare).toHaveBeenLastCalledWith({ ...spec, code: {} })
+  expect(prepare).toHaveBeenLastCalledWith({ ...spec, code: {} }, { isUrgent: true })
 })

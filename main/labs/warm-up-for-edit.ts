@@ -10,7 +10,7 @@ const maxDurationMs = 3_000
 /**
  * Repeats a run of shipped code while the learner types their first edit of `file`. Each run adds
  * a statement to that file, so that the compiler and the analysis of edits warm up as well. The
- * learner's unfinished code never runs, and any other job ends the warm-up.
+ * learner's unfinished code never runs, and their next run ends the warm-up.
  */
 export async function warmUpForEdit(
   supervisor: Pick<Supervisor, 'prepare'>,
@@ -21,7 +21,7 @@ export async function warmUpForEdit(
   const endMs = performance.now() + maxDurationMs
   for (let run = 0; run < maxRuns && performance.now() < endMs; run++) {
     const code = text === undefined ? {} : { [file]: `${text}\nvoid ${run}` }
-    const hasFinished = await supervisor.prepare({ ...spec, code })
+    const hasFinished = await supervisor.prepare({ ...spec, code }, { isUrgent: true })
     if (!hasFinished) return
   }
 }

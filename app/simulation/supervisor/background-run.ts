@@ -62,7 +62,7 @@ export function runInBackground(
     const mustWait =
       foreground.length > 0
         ? foreground.every(({ kind }) => kind === 'run') && isPatient
-        : !goesFirst && jobs.some(({ isBackground }) => isBackground)
+        : jobs.some(({ isBackground, isUrgent }) => isUrgent || (isBackground && !goesFirst))
     if (mustWait) tryAfter(pollMs, sinceMs)
     else startAttempt(foreground.length === 0)
   }

@@ -51,6 +51,8 @@ export interface JobRole {
   readonly isPreparation?: boolean
   /** Set for a run that is needed, but that gives way to the user's own. See `runInBackground`. */
   readonly isBackground?: boolean
+  /** Set for a preparation of the user's next run. It precedes other preparations and background runs. */
+  readonly isUrgent?: boolean
 }
 
 /** A job in a lab process, with its command, listener, and progress. */
@@ -65,6 +67,7 @@ export class LabProcessJob {
   readonly isAssistant: boolean
   readonly isPreparation: boolean
   readonly isBackground: boolean
+  readonly isUrgent: boolean
   readonly lab: string
   readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
@@ -81,7 +84,12 @@ export class LabProcessJob {
   constructor(
     command: LabProcessJobCommand,
     listener: (report: LabProcessReport) => void,
-    { isAssistant = false, isPreparation = false, isBackground = false }: JobRole = {},
+    {
+      isAssistant = false,
+      isPreparation = false,
+      isBackground = false,
+      isUrgent = false,
+    }: JobRole = {},
   ) {
     this.run = command.run
     this.kind = command.type
@@ -91,6 +99,7 @@ export class LabProcessJob {
       isAssistant || (command.type === 'judge' && command.spec.assists !== undefined)
     this.isPreparation = isPreparation
     this.isBackground = isBackground
+    this.isUrgent = isUrgent
     const subject = command.type === 'describe' ? command : command.spec
     this.lab = ('lab' in subject ? subject : subject.base).lab.id
     this.#listener = listener

@@ -730,6 +730,24 @@ describe('background runs', () => {
     expect(listSent()).toEqual(['run 1'])
   })
 
+  test('waits for an urgent preparation, which gives way only to the user’s run', async () => {
+    const { clock, processes, supervisor, first, start, listSent } = startWarm()
+    start()
+    first.report(progress(1, 'running'))
+    const prepared = supervisor.prepare(spec, { isUrgent: true })
+    first.report(done(1, stopped))
+    first.report(progress(2, 'running'))
+    start({ ...spec, steps: { kind: 'flow' } })
+    clock.pass(1_000)
+    expect(listSent()).toEqual(['run 1', 'stop 1', 'run 2'])
+    const { id } = supervisor.run(spec)
+    first.report(done(2, stopped))
+    expect(await prepared).toBe(false)
+    expect(listSent().slice(3)).toEqual(['stop 2', `run ${id}`])
+    expect(await supervisor.prepare(spec, { isUrgent: true })).toBe(false)
+    expect(processes).toHaveLength(1)
+  })
+
   test('gets its own process if the user’s run takes long', () => {
     const { clock, processes, supervisor, start } = startWarm()
     supervisor.run(spec)
@@ -786,6 +804,15 @@ describe('preparing runs', () => {
     clock.pass(1_000)
     first.report(done(1))
     expect([first.sent.at(-1)?.run, processes.length]).toEqual([latest.id, 1])
+  })
+
+  test('a large process stays for the lab whose preparation it has stopped', () => {
+    const { processes, first, prepare } = startPreparation()
+    first.report(alive(1, 1, 500))
+    first.report(progress(1, 'running'))
+    const { id } = prepare({ ...spec, seed: 2 })
+    first.report(done(1, { error: { code: 'stopped', message: 'Stopped.' } }))
+    return vi.waitFor(() => expect([first.sent.at(-1)?.run, processes.length]).toEqual([id, 1]))
   })
 
   test('a large process is replaced when the learner moves to another lab', () => {

@@ -112,10 +112,10 @@ export interface Supervisor {
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport>
   /**
    * Executes a run and discards it, so that the lab's code and databases are ready for later runs.
-   * It does nothing while there is a job, and any new job stops it.
-   * Resolves to true if it finished.
+   * It does nothing while there is a job, and any new job stops it. If it is urgent, it gives way
+   * only to the user's jobs. Resolves to true if it finished.
    */
-  prepare(spec: RunSpec): Promise<boolean>
+  prepare(spec: RunSpec, role?: Pick<JobRole, 'isUrgent'>): Promise<boolean>
   /**
    * Executes the trials of an exercise's reference solution after a short delay, so that a later
    * submission needs only its own runs. If `processes` allows it, a long exercise also leaves a
@@ -135,6 +135,8 @@ interface ProcessSlot {
   isUsed: boolean
   memoryMb: number
   job: LabProcessJob | null
+  /** The lab of its latest job. Even a job that was stopped has usually created the databases. */
+  lab: string | null
   /** The IDs of the runs that this process executed. */
   readonly runIds: Set<number>
   /** The `setupKey` of its latest finished runs, whose databases it probably still holds. */
@@ -282,11 +284,12 @@ class ProcessSupervisor implements Supervisor {
     return this.#submit(command, () => {}).done as Promise<LabDescribedReport>
   }
 
-  async prepare(spec: RunSpec): Promise<boolean> {
-    if (this.#closed || this.#isBusy()) return false
+  async prepare(spec: RunSpec, { isUrgent = false } = {}): Promise<boolean> {
+    const givesWay = ({ isPreparation }: LabProcessJob): boolean => isUrgent && isPreparation
+    if (this.#closed || !this.#listJobs().every(givesWay)) return false
     const command = { type: 'run', run: this.#nextRun++, spec } as const
-    const job = new LabProcessJob(command, () => {}, { isPreparation: true })
-    this.#assign(job)
+    const job = new LabProcessJob(command, () => {}, { isPreparation: true, isUrgent })
+    this.#assignOrWait(job)
     const report = await job.done
     return job.stopping === null && didJobEndCleanly(report)
   }
@@ -325,8 +328,8 @@ class ProcessSupervisor implements Supervisor {
     role: JobRole = {},
   ): LabProcessJobHandle<FinalJobReport> {
     const job = new LabProcessJob(command, listener, role)
-    const isNeeded = ({ isPreparation, isBackground }: LabProcessJob) =>
-      isBackground || !isPreparation
+    const isNeeded = ({ isPreparation, isBackground, isUrgent }: LabProcessJob) =>
+      isBackground || isUrgent || !isPreparation
     const isUnwanted = !isNeeded(job) && this.#listJobs().some(isNeeded)
     // Windows can still send requests while the app is closing.
     if (this.#closed || isUnwanted) {
@@ -416,7 +419,9 @@ class ProcessSupervisor implements Supervisor {
   /** A learner who keeps reading is never idle, so moving to another lab also releases memory. */
   #trimIdleProcesses(lab: string): void {
     const idle = [...this.#slots].filter(isIdle)
-    if (idle.some(({ setupKeys }) => setupKeys.some((key) => key.startsWith(`${lab}/`)))) return
+    const holdsLab = (slot: ProcessSlot): boolean =>
+      slot.lab === lab || slot.setupKeys.some((key) => key.startsWith(`${lab}/`))
+    if (idle.some(holdsLab)) return
     const kept = idle.findLast(({ memoryMb }) => memoryMb <= maxIdleMemoryMb)
     for (const slot of idle)
       if (slot !== kept && !this.#queries.isUsing(slot.process)) this.#remove(slot)
@@ -426,6 +431,7 @@ class ProcessSupervisor implements Supervisor {
     if (job.isPreparation && !job.isAssistant) this.#trimIdleProcesses(job.lab)
     const slot = this.#findIdleSlot(job.setupKey) ?? this.#addSlot()
     slot.job = job
+    slot.lab = job.lab
     if (slot.ready) this.#begin(slot, job)
     this.#scheduleTick(slot, job, this.#options.clock.now())
     this.#scheduleSpares(longJobMs)
@@ -443,7 +449,7 @@ class ProcessSupervisor implements Supervisor {
 
   #addSlot(): ProcessSlot {
     const process = this.#options.fork()
-    const idle = { job: null, isUsed: false, isRetired: false, cancelTick: () => {} }
+    const idle = { job: null, lab: null, isUsed: false, isRetired: false, cancelTick: () => {} }
     const slot: ProcessSlot = {
       process,
       runIds: new Set(),
