@@ -42,8 +42,8 @@ async function approveCustomLabs(client: ApiClient): Promise<void> {
   }
 }
 
-test('there are samples of nine or more releases', () => {
-  expect(releaseCommits.length).toBeGreaterThanOrEqual(9)
+test('there are samples of ten or more releases', () => {
+  expect(releaseCommits.length).toBeGreaterThanOrEqual(10)
 })
 
 test('a stored file of an unknown kind fails', async () => {

@@ -4,7 +4,9 @@ import type { Replay } from '../../app/analysis/replay/replay-format.ts'
 import { decodeReplayRows } from '../../app/analysis/replay/rows-codec.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import type { EarlierWork } from '../../app/contract/earlier-work.ts'
+import { getStoredWorkspaceId } from '../../app/contract/released-workspace-names.ts'
 import type { LessonAnswer } from '../../app/contract/study.ts'
+import { patternWorkspaceId } from '../../app/contract/workspace-id.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
@@ -50,6 +52,21 @@ async function expectCode({ client, path, text, groups }: StoredFile): Promise<v
     const { workspaces } = await client.openLab({ lab })
     expect(Object.values(workspaces).map((edits) => edits[file])).toContain(text)
   }
+}
+
+/** An edit keeps its starting code, so that its changes can be shown after the lab has changed. */
+async function expectStartingCode({ client, path, groups }: StoredFile): Promise<void> {
+  const [lab = '', file = ''] = groups
+  if (path.startsWith('backups/')) {
+    const { backups } = await client.listCodeBackups({ lab })
+    expect(backups.find(({ id }) => `backups/${id}/${file}.start` === path)?.files).toContain(file)
+    return
+  }
+  const [folder, , name = ''] = path.split('/')
+  const workspace = folder === 'answers' ? getStoredWorkspaceId(name) : patternWorkspaceId
+  expect((await client.openLab({ lab })).workspaces[workspace]?.[file]).toBeDefined()
+  const { files } = await client.reviewStartingCode({ lab, workspace })
+  expect(files.filter(({ hasStartingText }) => !hasStartingText)).toEqual([])
 }
 
 async function expectOrigin({ client, path, text, groups: [lab = ''] }: StoredFile): Promise<void> {
@@ -200,6 +217,8 @@ const checks: readonly (readonly [pattern: string, check: FileCheck])[] = [
   [`${backup}workspace/${labFolder}/variant.txt`, expectOrigin],
   [`${backup}workspace/${labFolder}/(.+\\.ts)`, expectCode],
   [`${backup}answers/${labFolder}/[^/]+/(.+\\.ts)`, expectCode],
+  [`${backup}workspace/${labFolder}/(.+\\.ts)\\.start`, expectStartingCode],
+  [`${backup}answers/${labFolder}/[^/]+/(.+\\.ts)\\.start`, expectStartingCode],
   ['backups/(passed|delete)-[^/]+/boards/([^/]+)/board.json', expectBoardBackup],
   ['boards/([^/]+)/board.json', expectBoard],
   ['runs/(.+)', expectReplay],

@@ -20,6 +20,7 @@ const sampleFolders = {
   '374ebc343': '374ebc343',
   '03c592178': '03c592178',
   d54be2ef9: 'd54be2ef9',
+  '2c780dbf5': '2c780dbf5',
 }
 /** Opening a lab or repeating a run rewrites these files. */
 const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
@@ -50,7 +51,7 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
     expect(Object.keys((await client.openLab({ lab })).answers), lab).toHaveLength(1)
   for (const [name, text] of Object.entries(stored)) {
     const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
-    if (lab === undefined || name.endsWith('/variant.txt')) continue
+    if (lab === undefined || /\/variant\.txt$|\.start$/.test(name)) continue
     const { workspaces } = await client.openLab({ lab })
     const texts = Object.values(workspaces).flatMap(Object.values)
     for (const { id } of (await client.listEarlierWork({ lab })).items)
@@ -104,7 +105,9 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await visit(folder === 'boards' ? `challenge-${lab}` : lab!)
       const control = lab!.includes('own-') ? /^Check$/ : /^Stage [24] of 4/
       await expect(page.getByRole('button', { name: control })).toBeVisible()
-      await expect(page.getByRole('region', { name: 'Architecture' })).toContainText('main')
+      // The rate limiter has no database, and its service has a name of its own.
+      const architecture = page.getByRole('region', { name: 'Architecture' })
+      await expect(architecture).toContainText(/main|Edge Service/)
     }
   }
 }
