@@ -120,8 +120,9 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
     'utf8',
   )
   const expectSecret = () => expect(page.locator('body')).not.toContainText(/clock/i)
-  await expect(headline).toContainText('requests from clients failed', { timeout: 60_000 })
-  const outage = await headline.innerText()
+  // Until the whole run has arrived, the headline describes a part of it.
+  const outage = '71 of 97 requests from clients failed, the first at 1.18 s.'
+  await expect(headline).toHaveText(outage, { timeout: 60_000 })
   await expect(button('Your repair')).toBeDisabled()
   await expectSecret()
 
