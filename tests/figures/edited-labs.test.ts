@@ -51,7 +51,7 @@ const cases: readonly Case[] = [
       "c.json(await readPage(Number(c.req.param('id'))))",
       `c.json({
         ...(await readPage(Number(c.req.param('id')))),
-        price: await getJson('http://catalogue/prices/' + c.req.param('id')),
+        price: await getJson('http://catalogue:3000/prices/' + c.req.param('id')),
       })`,
     ],
     shows: /(page 1 \| 2 blocks.*){2}/,

@@ -39,13 +39,19 @@ test('accepts a design that has more requests in flight at a crash', async () =>
   expect(await grade(code)).toMatchObject({ solved: true, error: null })
 })
 
+test('names the check that an unhandled error makes fail', async () => {
+  const { failed } = await gradeShop(`void Promise.reject(new Error('Lost'));\n${chargeOrder}`)
+  expect(failed).toMatchObject({ check: 'the shop is always available' })
+})
+
 test.each([
   ['an unhandled rejection', "void Promise.reject(new Error('Lost receipt'))"],
-  ['an exception in a timer', "setTimeout(() => { throw new Error('Lost receipt') }, 1)"],
-])('rejects an otherwise correct answer that has %s', async (_, statement) => {
-  expect((await gradeShop(`${statement};\n${chargeOrder}`)).failed).toMatchObject({
+  ['an exception in a timer', "throw new Error('Lost receipt')"],
+])('rejects an answer that has %s after the last order', async (_, statement) => {
+  const shop = createShop(chargeOrder, `setTimeout(() => { ${statement} }, 1_900)`)
+  expect((await grade({ 'shop.ts': shop })).failed).toMatchObject({
     check: 'No service has an unhandled error',
-    because: expect.stringMatching(/^Error: Lost receipt \(Node\.js would exit/),
+    because: 'Error: Lost receipt (this unhandled error crashed the instance)',
   })
 })
 
