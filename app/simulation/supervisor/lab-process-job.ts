@@ -51,7 +51,7 @@ export interface JobRole {
   readonly isPreparation?: boolean
   /** Set for a run that is needed, but that gives way to the user's own. See `runInBackground`. */
   readonly isBackground?: boolean
-  /** Set for a preparation of the user's next run. It precedes other preparations and background runs. */
+  /** Set for a preparation of the user's next run, which gives way only to the user's jobs. */
   readonly isUrgent?: boolean
 }
 
