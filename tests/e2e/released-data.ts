@@ -105,7 +105,7 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await visit(folder === 'boards' ? `challenge-${lab}` : lab!)
       const control = lab!.includes('own-') ? /^Check$/ : /^Stage [24] of 4/
       await expect(page.getByRole('button', { name: control })).toBeVisible()
-      // The rate limiter has no database, and its service has a name of its own.
+      // The rate limiter has no database, and its service is called Edge Service.
       const architecture = page.getByRole('region', { name: 'Architecture' })
       await expect(architecture).toContainText(/main|Edge Service/)
     }

@@ -7,6 +7,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readLabRecords } from '../labs/verification/lab-records.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 import { hasToolchain } from '../support/toolchains.ts'
 
@@ -16,9 +17,13 @@ const timeout = 1_200_000
  * npm sets these variables for this package's scripts, so they must not reach another installation.
  */
 const packageVariables = /^npm_(package|lifecycle)_|^npm_config_local_prefix$/
-const env = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !packageVariables.test(name)),
-)
+const withoutServers = { ORRERY_POSTGRES: '', ORRERY_SYSTEM_POSTGRES: '0' }
+const env = {
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !packageVariables.test(name)),
+  ),
+  ...withoutServers,
+}
 
 let folder: string
 beforeAll(() => {
@@ -36,14 +41,13 @@ async function install(name: string, source: string): Promise<string> {
   return cwd
 }
 
-/**
- * Runs a lab with the installed command and checks that it prints the command to repeat the run.
- */
-async function expectLabRuns(cwd: string): Promise<void> {
+/** Runs concurrent transactions with the installed command, and compares the fingerprint. */
+async function expectAcidLabRuns(cwd: string): Promise<void> {
   const program = path.join(cwd, 'node_modules', '.bin', 'orrery')
-  const { stdout } = await run(program, ['run', 'transactional-outbox'], { cwd, env })
-  expect(stdout).toMatch(/^fingerprint {2}[0-9a-f]{64}$/m)
-  expect(stdout).toContain('npx orrery run transactional-outbox --scenario')
+  const args = 'run acid-transactions --variant locked --scenario last-seats --seed 1'.split(' ')
+  const { stdout } = await run(program, [...args, '--fail-on-violation'], { cwd, env })
+  expect(stdout).toContain(readLabRecords()['acid-transactions']!.runs['last-seats locked 1'])
+  expect(stdout).toContain('npx orrery run acid-transactions')
 }
 
 /** Takes the shop live with the installed command, and reads its page and a product. */
@@ -87,7 +91,7 @@ async function expectStarterIsJudged(cwd: string): Promise<void> {
   const args = ['transactional-outbox', 'build-the-outbox', project, '--language', 'python']
   const written = await run(program, ['starter', ...args, '--json'], { cwd, env })
   const { setupCommands, checkCommand } = JSON.parse(written.stdout)
-  const options = { cwd: project }
+  const options = { cwd: project, env: { ...process.env, ...withoutServers } }
   await run('sh', ['-c', setupCommands.join(' && ')], options)
   const { stdout } = await run('sh', ['-c', `${checkCommand}; test $? = 3`], options)
   expect(stdout).toMatch(/is stored, but 0 events were published/)
@@ -130,7 +134,7 @@ test('the tarball installs, runs a lab, and starts the app', { timeout }, async 
   const developmentFiles =
     /^(app|renderer|tests|workers)$|^main\/.*\.ts$|\.map$|\.test\.ts$|^out\/\./
   expect(files.filter((name) => developmentFiles.test(String(name)))).toEqual([])
-  await expectLabRuns(cwd)
+  await expectAcidLabRuns(cwd)
   await expectLabIsServed(cwd)
   await expectStarterIsJudged(cwd)
   await expectNewLabRuns(cwd)
@@ -149,7 +153,7 @@ test('installing from a git repository builds the package', { timeout }, async (
   await git('add', '-A')
   await git('-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '-qm', 'All')
   const cwd = await install('cloned', `git+file://${repository}`)
-  await expectLabRuns(cwd)
+  await expectAcidLabRuns(cwd)
   await expectLabIsServed(cwd)
   await expectStarterIsJudged(cwd)
 })
