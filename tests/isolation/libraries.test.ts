@@ -92,6 +92,16 @@ describe.each(['simulation', 'threads'] as const)('on the host %s', (host) => {
   )
 })
 
+test('a change to a built-in without a global name belongs to one instance', async () => {
+  const service = `import { inspect } from './lib/inspect.ts'
+    const functions = [function* () {}, async () => {}, async function* () {}]
+    const sources = [[], new Map(), new Set(), '', [].values().map(String), ''.matchAll(/a/g)]
+    const iterators = [...sources, { next() {} }].map((source) => Iterator.from(source))
+    log(inspect({ functions, iterators, error: new TypeError() }))`
+  const { texts } = await runProgram(supervisor, createSpec(service, 2))
+  expect(texts).toEqual([isolated, isolated])
+})
+
 test('the state that zod keeps in globalThis belongs to one instance', async () => {
   const service = `import { z } from 'zod'
     log(z.string().safeParse(1).error.issues[0].message === 'custom')

@@ -28,9 +28,25 @@ let getCurrentOwner: () => object | null = () => null
 /** The built-ins that the engine also uses and that have not been written to yet. */
 const engineBuiltins = new Set<object>()
 
-/** Registers every object that is reachable from `roots` as a built-in. */
+/** Returns values that lead to the built-ins that have no global name. */
+const createUnnamedBuiltinRoots = (): unknown[] => [
+  // Every error has the same accessors for `stack`.
+  new Error(),
+  function* () {},
+  async () => {},
+  async function* () {},
+  [].values(),
+  [].values().drop(0),
+  Iterator.from({ next: () => ({ value: null }) }),
+  new Map().values(),
+  new Set().values(),
+  ''[Symbol.iterator](),
+  ''.matchAll(/./g),
+]
+
+/** Registers the unnamed built-ins and every object that is reachable from `roots`. */
 export function registerBuiltinObjects(roots: readonly unknown[]): void {
-  const pending = [...roots]
+  const pending = [...roots, ...createUnnamedBuiltinRoots()]
   while (pending.length > 0) {
     const builtin = pending.pop()
     if (builtin === null || (typeof builtin !== 'object' && typeof builtin !== 'function')) continue
