@@ -56,14 +56,43 @@ const skipScenarios = (...scenarios: string[]): { scenarios: Record<string, stri
 
 const hasCrash = (run: Run): boolean => run.events('crash').length > 0
 
+/** Returns the request whose transaction blocks this one at the end of the run, if any does. */
+function findBlocker(run: Run, request: number): number | undefined {
+  const findLast = (kind: string) => run.events(kind).findLast((event) => event.request === request)
+  const block = findLast('block')
+  const hasResumed = ['execute', 'refuse'].some(
+    (kind) => (findLast(kind)?.event ?? 0) > (block?.event ?? 0),
+  )
+  if (block === undefined || hasResumed) return undefined
+  return run.events('query').find(({ event }) => event === block.value)?.request ?? 0
+}
+
+/** A short run can end before PostgreSQL looks for a deadlock. */
+function explainPendingRequest(run: Run, request: number): string {
+  const waiting = new Set<number>()
+  let next: number | undefined = request
+  while (next && !waiting.has(next)) {
+    waiting.add(next)
+    next = findBlocker(run, next)
+  }
+  if (next)
+    return "transactions wait for each other's locks, and PostgreSQL ends such a deadlock only after 1 s, by aborting one of them"
+  return findBlocker(run, request) === undefined
+    ? 'a request is pending at the end of the run'
+    : 'a request still waits for a lock at the end of the run'
+}
+
 function findFailedRequest(run: Run): Witness | undefined {
   const request = listRequests(run).find(({ outcome }) => outcome !== 'ok')
   if (request === undefined || hasCrash(run)) return undefined
   const refusal = run.events('refuse').findLast((event) => event.request === request.request)
-  const reason = refusal?.payload?.message ?? request.error ?? request.outcome
+  const actual =
+    request.outcome === 'pending'
+      ? explainPendingRequest(run, request.request)
+      : `a request failed (${refusal?.payload?.message ?? request.error ?? request.outcome})`
   return {
     event: request.event,
-    because: `a request failed (${reason}); expected a response`,
+    because: `${actual}; expected a response`,
     requirement: ['no-failures', 'timely-response'],
   }
 }
@@ -73,7 +102,7 @@ function findPendingRequest(run: Run): Witness | undefined {
   if (request === undefined) return undefined
   return {
     event: request.event,
-    because: 'a request is pending at the end of the run; expected a response or an error',
+    because: `${explainPendingRequest(run, request.request)}; expected a response or an error`,
     requirement: 'no-pending-requests',
   }
 }
