@@ -2,6 +2,7 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import { type Replay, serializeReplay } from '../../app/analysis/replay/replay-format.ts'
@@ -113,6 +114,17 @@ export class ReplayStore {
     return parseOrThrow('text' in source ? source.text : await this.#readRequired(source.file))
   }
 
+  /** Returns the saved replay that has the events of the same run, if there is one. */
+  async findRecording(replay: Replay): Promise<Replay | undefined> {
+    const files = await this.#listFileNames().catch(() => [])
+    for (const file of files.filter((name) => name.startsWith(replay.fingerprint))) {
+      const saved = await this.read({ file }).catch(() => undefined)
+      if (saved?.rows.length && isDeepStrictEqual(identifyRun(saved), identifyRun(replay)))
+        return saved
+    }
+    return undefined
+  }
+
   /** Deletes a file and returns its text. */
   async remove(file: string): Promise<string> {
     const text = await this.#readRequired(file)
@@ -160,4 +172,11 @@ function parseOrThrow(text: string): Replay {
   const replay = parseReplay(text)
   if (typeof replay === 'string') throw createOrreryError('invalid', replay)
   return replay
+}
+
+/** Runs with different code or settings can have the same events. */
+function identifyRun(replay: Replay): unknown[] {
+  const { fingerprint, lab, shipped, variant, scenario, seed, knobs, faults, exercise, code } =
+    replay
+  return [fingerprint, lab, shipped, variant, scenario, seed, knobs, faults, exercise, code]
 }

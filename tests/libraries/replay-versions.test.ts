@@ -48,6 +48,10 @@ test('distinguishes a different build from an unchanged or unrecorded library', 
   expect(explain({ opossum: { version, hash: '0'.repeat(16) } })).toBe(
     `This run was recorded with opossum ${version}, but this installation has a different build of that version.`,
   )
+  const old = { version: '1.0.0', hash: '0'.repeat(16) }
+  expect(explain({ hono: old, opossum: old })).toBe(
+    'This run was recorded with other versions or builds of these libraries: hono, opossum.',
+  )
   expect([saved.libraries, undefined].map(explain)).toEqual([null, null])
 })
 

@@ -6,12 +6,21 @@ export function describeLibraryChanges(
   recorded: LibraryVersions = {},
   installed: LibraryVersions = {},
 ): string | null {
-  const changes = Object.entries(installed).flatMap(([name, current]) => {
-    const previous = Object.hasOwn(recorded, name) ? recorded[name]! : current
-    const start = `This run was recorded with ${name} ${previous.version}, but this installation has`
-    if (previous.version !== current.version) return [`${start} ${current.version}.`]
+  const changes = Object.entries(installed)
+    .filter(([name]) => Object.hasOwn(recorded, name))
+    .map(([name, current]) => ({ name, current, previous: recorded[name]! }))
     // The hash also covers the library's dependencies and its instrumentation.
-    return previous.hash === current.hash ? [] : [`${start} a different build of that version.`]
-  })
-  return changes.length > 0 ? changes.join(' ') : null
+    .filter(
+      ({ current, previous }) =>
+        previous.version !== current.version || previous.hash !== current.hash,
+    )
+  if (changes.length === 0) return null
+  if (changes.length > 1) {
+    const names = changes.map(({ name }) => name).join(', ')
+    return `This run was recorded with other versions or builds of these libraries: ${names}.`
+  }
+  const { name, current, previous } = changes[0]!
+  const own =
+    previous.version === current.version ? 'a different build of that version' : current.version
+  return `This run was recorded with ${name} ${previous.version}, but this installation has ${own}.`
 }
