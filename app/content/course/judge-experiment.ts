@@ -101,7 +101,7 @@ function listCheckShortfalls(
     .sort((a, b) => Number(b.check.judged) - Number(a.check.judged))
 }
 
-/** A typing error can have the expected effect by accident. */
+/** A typing error causes the other shortfalls, or has the expected effect by accident. */
 function listErrors({ suggested, attempt }: Omit<ExperimentRuns, 'original'>): Shortfall[] {
   const [uncaught] = suggested.result.uncaught.length === 0 ? attempt.result.uncaught : []
   const caught = findNewException(suggested.trace, attempt.trace, undefined, [])
@@ -147,7 +147,7 @@ function listShortfalls(
     else if (isMissed || exceedsLimit || isInexact || failsTooOften)
       shortfalls.push({ kind: 'total', goal: total, value })
   }
-  const all = [...shortfalls, ...listErrors(runs)]
+  const all = [...listErrors(runs), ...shortfalls]
   return all.sort((a, b) => Number(isWithheld(a)) - Number(isWithheld(b)))
 }
 
@@ -202,7 +202,7 @@ export async function judgeExperiment(
       suggested: await execute('suggested', further),
       attempt: await execute('attempt', further),
     }
-    const unmet = [...listCheckShortfalls([], pair), ...listErrors(pair)].filter(
+    const unmet = [...listErrors(pair), ...listCheckShortfalls([], pair)].filter(
       (shortfall) => goal.furtherRuns.includes(further) || isFailure(shortfall, pair.attempt),
     )
     if (unmet.length > 0) return { shortfalls: unmet, failedIn: further, runs }

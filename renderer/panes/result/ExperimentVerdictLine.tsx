@@ -87,7 +87,8 @@ export function FurtherRunRow({ verdict }: { verdict: ExperimentVerdict }) {
       ? {
           id: first.check.name,
           kind: first.check.judged ? 'failed' : 'unevaluated',
-          text: explainCheck(first.check) ?? toSentence(first.check.never ?? first.check.name),
+          // The verdict above already says what happened.
+          text: t('tryIt.requirement', { name: toSentence(first.check.name) }),
         }
       : { id: first.kind, kind: 'error', text: first.kind === 'error' ? first.message : '' }
   return <TrialRow {...failedIn} problem={{ ...problem, isNew: true }} />

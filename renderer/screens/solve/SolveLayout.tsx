@@ -11,6 +11,7 @@ import { Tabs } from '../../base/controls/Tabs.tsx'
 import { useWindowSize } from '../../base/controls/use-window-size.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { listExercises, listLabExercises } from '../../base/store/lab-exercises.ts'
 import { findUnfinishedExercise } from '../../base/store/lab-positions.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
@@ -25,12 +26,7 @@ import { AnswerPane } from './AnswerPane.tsx'
 import { cancelGrading, getGradedEdits, isBeingGraded, submitExercise } from './grading-store.ts'
 import { useProgram } from './program/use-program.ts'
 import { announceResult, Reproduction } from './ResultPanel.tsx'
-import {
-  listExercises,
-  listLabExercises,
-  rememberExercise,
-  selectedExerciseStore,
-} from './selected-exercise.ts'
+import { rememberExercise, selectedExerciseStore } from './selected-exercise.ts'
 import { TaskPane } from './TaskPane.tsx'
 import { useExerciseState } from './use-exercise-state.ts'
 import './solve.css'

@@ -1,7 +1,5 @@
 /** Tracks the exercise that Solve shows. */
 
-import type { LabContents } from '../../../app/contract/api.ts'
-import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { saveLabPosition } from '../../base/store/lab-positions.ts'
@@ -28,17 +26,4 @@ export function showExercise(id: string): void {
   switchWorkspace(getExerciseWorkspace(labStore.get(), id))
   showLabLayout('solve')
   showWindowView('note')
-}
-
-export const listExercises = ({ summary }: LabContents): readonly ExerciseDescription[] =>
-  summary.description?.exercises ?? []
-
-/** Omits the incidents, which have their own list, except for `current` and in a custom lab. */
-export function listLabExercises(
-  contents: LabContents,
-  current?: ExerciseDescription,
-): readonly ExerciseDescription[] {
-  return listExercises(contents).filter(
-    (exercise) => exercise === current || !exercise.incident || contents.summary.own,
-  )
 }

@@ -3,13 +3,14 @@ import type { LabContents } from '../../../app/contract/api.ts'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { listLabExercises } from '../../base/store/lab-exercises.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'
 import { useStore } from '../../create-store.ts'
 import { areaStore } from '../study/area-store.ts'
 import { getPractice } from '../study/course-practice.ts'
 import { findPracticedChapter } from '../study/find-area.ts'
 import { useIncidents } from '../study/IncidentList.tsx'
-import { listLabExercises, showExercise } from './selected-exercise.ts'
+import { showExercise } from './selected-exercise.ts'
 
 export interface SequenceItem {
   readonly lab: string
