@@ -20,7 +20,8 @@ export function TableBox({ design, table }: { design: BoardDesign; table: KitTab
   const shardKey = getOwn(board.shardKeys, at ?? '') ?? ''
   if (table.shardKeys.includes(shardKey))
     notes.set(shardKey, t('board.indexKind', { kind: 'shard' }))
-  for (const { kind, columns } of listIndexes(board, name))
+  // If the same columns have both kinds of index, the unique one is shown.
+  for (const { kind, columns } of listIndexes(board, name).toReversed())
     notes.set(columns.join(', '), t('board.indexKind', { kind }))
   if (primaryKey) notes.set(primaryKey.join(', '), t('board.indexKind', { kind: 'primary' }))
   const unique = board.tables[name]?.unique?.map((columns) => columns.join(', ')) ?? []

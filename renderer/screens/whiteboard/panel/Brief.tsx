@@ -122,6 +122,7 @@ export function Brief({
             <span lang="en">{joinUnits(text)}</span>
           </Need>
         ))}
+        <Need isMet={isMet}>{t('board.needFinalCrash')}</Need>
         {!showsProduct && <Need isMet={isMet}>{t('board.needEarlier')}</Need>}
       </ul>
       <div className="design-folds">
