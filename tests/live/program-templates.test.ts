@@ -123,6 +123,15 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
     expect(report.repetitions).not.toBeNull()
   })
 
+  test('shows the history of the lost event if IDs are numbers', slow, async (context) => {
+    const lab = await createLab('webhook', { id: '{number}' })
+    const file = path.join(lab, 'bug.md')
+    await sweep(context, receiver('claim-alone'), 'sweep', lab, '--seeds=1', '--report', file)
+    const [, id, history] = /History of (\d+)\n(.*)/s.exec(readFileSync(file, 'utf8'))!
+    expect(history).toMatch(new RegExp(`provider → receiver.*id: ${id}\\b`))
+    expect(history).toMatch(/receiver#\d crashes.*insert into events.* ⇒ 0 rows/s)
+  })
+
   test('crashes a consumer after its call to another service', slow, async (context) => {
     const program = selectProgram('fulfilment', 'no-key')
     const report = await sweep(context, program, 'sweep', 'dead-letter-queue', '--seeds=1')

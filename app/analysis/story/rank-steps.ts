@@ -180,6 +180,21 @@ function listFinalWrites({ trace, keys: [subject], terms, harmEvent }: Focus): S
   return [...new Set(writes.map(({ step }) => step))]
 }
 
+/**
+ * Lists the subject's last writes of an outside program that changed nothing. No commit shows them,
+ * and the reader cannot step through the program to see that they ran.
+ */
+function listEmptyWrites({ trace, keys: [subject], isNamed, harmEvent }: Focus): Step[] {
+  const writes = [...(isNamed ? (subject?.steps ?? []) : [])].filter(
+    ({ from, event, input, output }) =>
+      trace.lane(from).isProgram &&
+      event <= harmEvent &&
+      /^(insert|update|delete)/i.test(input) &&
+      /\b0 rows/.test(output),
+  )
+  return writes.filter(({ activity }) => activity === writes.at(-1)!.activity).slice(-2)
+}
+
 /** Returns whether a step belongs to another user's request that has no key of the message. */
 export function isBystander({ index, anchor, keys, terms, isNamed }: Focus, step: Step): boolean {
   const steps = index.byActivity.get(step.activity)!
@@ -248,7 +263,7 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
     (scores.get(step) ?? 0) - Math.abs(step.event - anchor.event) / trace.count / 100
   for (const step of listFinalWrites(focus).slice(0, 3))
     scores.set(step, (scores.get(step) ?? 0) + 1)
-  const required = [anchor, ...findCounterparts(focus)]
+  const required = [anchor, ...findCounterparts(focus), ...listEmptyWrites(focus)]
 
   for (const { steps } of [...keys.slice(0, 1), ...terms.keys, ...terms.literals])
     if (steps.size > 0 && !required.some((step) => steps.has(step)))

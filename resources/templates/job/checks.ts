@@ -3,6 +3,9 @@ import settings from './settings.json'
 
 const expected = settings.effectsPerRun
 
+/** A history would find a single digit in the values of other runs too. */
+const toSubject = (id: string): string => (/^\d$/.test(id) ? `run ${id}` : id)
+
 /** Returns the rows of the query, and the runs that have succeeded with their own rows. */
 function readEffects(run: Run) {
   const rows = run.query('job', settings.effectsQuery).map((row) => Object.values(row))
@@ -36,7 +39,7 @@ function findRepeatedEffects(run: Run): Witness[] {
         ? `${advice}If that is correct, change effectsPerRun in settings.json`
         : `, and (${repeated}) occurs more than once`
     const because = `the run ${id} has ${effects.length} effects instead of ${expected}${detail}`
-    return { subject: id, because, related: findRepeatedWrite(run, id) }
+    return { subject: toSubject(id), because, related: findRepeatedWrite(run, id) }
   })
 }
 
@@ -56,7 +59,7 @@ function findUnfinishedRuns(run: Run): Witness[] {
   return runs
     .filter(({ effects }) => effects.length < expected)
     .map(({ id, effects }) => ({
-      subject: id,
+      subject: toSubject(id),
       because: hasNoEffects
         ? `${runs.length} runs reported a success, such as ${id}, but effectsQuery found ${found}. The query in settings.json may be wrong`
         : `the run ${id} reported a success, but it has only ${effects.length} of ${expected} effects`,

@@ -90,7 +90,7 @@ function explainInterruption({ run, reference }: TrialFacts): WithheldVerdict | 
         : withhold(
             'start',
             `The program ${interruption.reason} before it was ready.`,
-            'Read its output. The command must keep running in the foreground.',
+            'Read its output, and check that you have set it up in the current folder. The command must keep running in the foreground.',
           )
     case 'notReady': {
       const consumer = interruption.needsPort ? '' : ' or start a consumer'

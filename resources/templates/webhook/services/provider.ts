@@ -63,8 +63,10 @@ async function deliverWithFaults(event: Values & { version: number }): Promise<v
 let firstDelivery: Promise<void> | undefined
 
 handle('announce', async ({ version, account }: { version: number; account: number }) => {
-  const id = fill(settings.id, { uuid: crypto.randomUUID(), number: version })
-  const event = { id: settings.id === '{number}' ? version : id, version, account }
+  // A history finds an event by its ID, and a short number also occurs as a version or an account.
+  const number = 48_210_000 + version
+  const id = fill(settings.id, { uuid: crypto.randomUUID(), number })
+  const event = { id: settings.id === '{number}' ? number : id, version, account }
   if (firstDelivery === undefined) {
     firstDelivery = deliver(event)
     await firstDelivery
