@@ -46,9 +46,9 @@ export async function runBenchmarks(root: string, args: readonly string[]): Prom
     console.error(`${(error as Error).message}\n\n${usage}`)
     return 2
   }
-  const { selected, rounds, writes, notices } = options
+  const { selected, rounds, writes } = options
   const environment = describeEnvironment()
-  console.log([...notices, environment].join('\n'))
+  console.log(environment)
   const folders = commit === null ? [root] : [root, checkOutCommit(root, commit)]
   const target = selected.some(({ needsWindow }) => needsWindow) ? 'all' : 'workers'
   for (const folder of folders) updateBuild(folder, target)

@@ -8,55 +8,33 @@ export const usage = `Usage: npm run bench -- [--against COMMIT] [--rounds N] [-
   --write           Store the results and update bench/README.md
   SUITE             ${suites.map(({ name }) => name).join(', ')} (default: all)`
 
-/** Maps the names of earlier suites to the most similar present ones. */
-const replacements = new Map([
-  ['first', 'start'],
-  ['labs', 'sql'],
-  ['libraries', 'sweeps'],
-  ['outbox', 'sweeps'],
-  ['threads', 'engine'],
-  ['trace', 'app'],
-])
-
 interface BenchmarkOptions {
   readonly selected: readonly Suite[]
   readonly against: string | undefined
   readonly rounds: number
   readonly writes: boolean
-  readonly notices: readonly string[]
 }
 
 /** Throws if an argument is invalid. */
 export function parseOptions(args: readonly string[]): BenchmarkOptions {
-  const { values, positionals } = parseArgs({
+  const { values, positionals: names } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: {
       against: { type: 'string' },
       rounds: { type: 'string', default: '3' },
       write: { type: 'boolean', default: false },
-      'reset-budgets': { type: 'boolean' },
     },
   })
   if (!/^[1-9]\d*$/.test(values.rounds))
     throw new Error(`--rounds must be a positive integer, not '${values.rounds}'.`)
-  const names = positionals.map((name) => replacements.get(name) ?? name)
   const unknown = names.find((name) => !suites.some((suite) => suite.name === name))
   if (unknown !== undefined) throw new Error(`There is no suite named '${unknown}'.`)
-  const notices = positionals
-    .filter((name) => replacements.has(name))
-    .map(
-      (name) =>
-        `The suite '${name}' no longer exists, so '${replacements.get(name)}' runs instead.`,
-    )
-  if (values['reset-budgets'])
-    notices.push('--reset-budgets has no effect. To detect a regression, use --against COMMIT.')
   const selected = suites.filter(({ name }) => names.length === 0 || names.includes(name))
   return {
     selected,
     against: values.against,
     rounds: Number(values.rounds),
     writes: values.write,
-    notices,
   }
 }

@@ -45,8 +45,8 @@ test('the builds take turns at going first', () => {
   expect(own).toEqual([{ position: 0 }, { position: 3 }, { position: 4 }])
 })
 
-test('accepts earlier arguments and explains invalid ones', () => {
-  const options = parseOptions(['--write', '--reset-budgets', 'outbox'])
+test('accepts valid arguments and explains invalid ones', () => {
+  const options = parseOptions(['--write', 'sweeps'])
   expect(options).toMatchObject({ writes: true, selected: [{ name: 'sweeps' }] })
   expect(() => parseOptions(['--rounds', '0'])).toThrow("a positive integer, not '0'")
   expect(() => parseOptions(['engin'])).toThrow("no suite named 'engin'")
