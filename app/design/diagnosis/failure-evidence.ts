@@ -139,6 +139,8 @@ export function isRepeatedInsert(evidence: Evidence, step: Step): boolean {
   const [request] = listSiblings(evidence, step)
   const isOriginal = (other: Step) => {
     if (other.input === step.input) return true
+    // All rounds of a relay begin with the same statement, but they handle different rows.
+    if (request!.kind === 'statement') return false
     const [root] = listSiblings(evidence, other)
     const isSameRequest = root!.name === request!.name && root!.input === request!.input
     return isSameRequest && root !== request && summarizeStatement(other).table === table
