@@ -99,7 +99,7 @@ export default [
       'system.databases.main.readReplicas': ['a', 'a', 'a'],
       'routes.listPosts': [{ part: 'replica', onMiss: 'trust', maxLagMs: 100 }],
     },
-    fails: ['celebrity', 'latency'],
+    fails: ['celebrity', 'own-posts'],
   },
   {
     name: 'on-read-with-shards',
