@@ -141,14 +141,3 @@ test('old passes, backups, and cards do not pass for current ones', async () => 
   const { cards } = await client.study({})
   expect(cards.flatMap(({ run }) => run ?? [])).toMatchObject([{ isOutdated: true }])
 })
-
-test('a recent run opens with the events of its pinned recording', async () => {
-  const { client } = openDataFolder(readDataFolder('d54be2ef9'))
-  const { runs } = await client.pastRuns({ lab: 'transactional-outbox' })
-  const hasEvents: Record<string, boolean> = {}
-  for (const { at, fingerprint } of runs) {
-    const { replay } = await client.readReplay({ at })
-    hasEvents[fingerprint.slice(0, 4)] = replay.rows.length > 0
-  }
-  expect(hasEvents).toEqual({ f9e6: true, db62: false })
-})

@@ -63,8 +63,11 @@ test.each(samples.filter((name) => name.endsWith('data-folder.json')))(
 
     const lines = (files['history.jsonl'] ?? '').split('\n').filter(Boolean)
     expect((await call('pastRuns', {})).runs).toHaveLength(lines.length)
-    for (const { at, run } of lines.map((line) => JSON.parse(line)))
-      await expectOpens(call, { at }, JSON.stringify(run))
+    for (const { at, run } of lines.map((line) => JSON.parse(line))) {
+      // A recent run has events only if it is also pinned.
+      const { rows } = JSON.parse(files[`runs/${run.fingerprint}.orrery`] ?? '{}')
+      await expectOpens(call, { at }, JSON.stringify({ ...run, rows }))
+    }
     expect(replays.length + lines.length).toBeGreaterThan(0)
   },
 )
