@@ -106,7 +106,7 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
   await runWith('setHealthy(server, false)')
   await expect(verdict).toContainText(/^Not done yet.*missed one health check and then/)
   const furtherRun = page.locator('.result-row', { hasText: 'Pause and server failure' })
-  await expect(furtherRun).toContainText('server#3 missed one health check')
+  await expect(furtherRun).toContainText('misses only one health check stays in rotation')
   await expect(furtherRun).toBeInViewport({ ratio: 1 })
   await furtherRun.getByRole('button', { name: 'Show it' }).click()
   await expect(verdict).toContainText(/^Not done yet.*This verdict uses the section’s settings/)
