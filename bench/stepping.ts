@@ -21,6 +21,8 @@ async function timeRecordings(): Promise<Sample> {
       const lab = readLabFiles('patterns', id)
       const scenario = (await supervisor.describe(lab)).lab!.scenarios[0]!.id
       const spec = { lab, variant: 'pattern', scenario, seed: 1, knobs: {}, history: true }
+      // The first run loads the lab, which a rerun does not repeat.
+      await supervisor.run(spec).done
       const trace = new TraceReader()
       const startMs = performance.now()
       const done = await supervisor.run(spec, (report) => {
