@@ -83,11 +83,18 @@ function isLate(run: Run, { submissions }: TopUp, call: CallView): boolean {
 const listTimely = (run: Run, topUp: TopUp): Submission[] =>
   topUp.submissions.filter(({ call }) => !isLate(run, topUp, call))
 
+/** If simultaneous requests with one key are confirmed, any of them can have claimed it. */
+function listPossibleAmounts({ submissions }: TopUp): number[] {
+  const confirmed = submissions.filter(isConfirmed)
+  const firstEnd = Math.min(...confirmed.map(({ call }) => call.endEvent))
+  const possible = confirmed.length > 0 ? confirmed : submissions
+  return possible.filter(({ call }) => call.event < firstEnd).map(({ amount }) => amount)
+}
+
 /** Returns the most that a top-up may add. */
 function getAllowance(run: Run, topUp: TopUp): number {
   const late = topUp.submissions.filter(({ call }) => isLate(run, topUp, call))
-  const possible = topUp.submissions.some(isConfirmed) ? [topUp] : topUp.submissions
-  return Math.max(...possible.map(({ amount }) => amount)) + sum(late.map(({ amount }) => amount))
+  return Math.max(...listPossibleAmounts(topUp)) + sum(late.map(({ amount }) => amount))
 }
 
 /** An accepted invalid request can change a balance, but another check reports it. */
@@ -145,11 +152,13 @@ function findRival(confirmed: readonly Submission[]): Submission | undefined {
 
 function findMissingCredits(run: Run): Witness[] {
   return accounts.flatMap((account) => {
-    const confirmed = listTopUps(run).flatMap((topUp) =>
-      topUp.account === account ? (topUp.submissions.find(isConfirmed) ?? []) : [],
+    const topUps = listTopUps(run).filter(
+      (topUp) => topUp.account === account && topUp.submissions.some(isConfirmed),
     )
+    const confirmed = topUps.map(({ submissions }) => submissions.find(isConfirmed)!)
+    const credits = topUps.map((topUp) => Math.min(...listPossibleAmounts(topUp)))
     const debits = listInvalidAmounts(run, account).filter((amount) => amount < 0)
-    const expected = sum([...confirmed.map(({ amount }) => amount), ...debits])
+    const expected = sum([...credits, ...debits])
     const balance = getBalance(run, account)
     if (balance >= expected || confirmed.length === 0) return []
     const missing = confirmed.find(({ amount }) => amount === expected - balance)
