@@ -31,6 +31,8 @@ export interface OutsideProgram {
   readonly command: string
   /** The working directory. */
   readonly folder: string
+  /** The variables that the user has set on purpose, with `--env`. */
+  readonly env?: Readonly<Record<string, string>>
 }
 
 export interface ProgramTrialOptions {

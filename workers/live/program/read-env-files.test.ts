@@ -1,0 +1,32 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { readEnvFiles } from './read-env-files.ts'
+
+function createFolder(files: Record<string, string | Buffer>): string {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-env-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text)
+  return folder
+}
+
+test('reads the files that loaders read, but no example', () => {
+  const loaded = ['.env', '.env.local', '.env.production', '.envrc', 'dev.env']
+  const ignored = ['.env.example', 'sample.env', '.environment', 'env.js']
+  const folder = createFolder(Object.fromEntries([...loaded, ...ignored].map((it) => [it, 'A=1'])))
+  expect(readEnvFiles(folder)).toEqual(loaded.map((name) => ({ name, variables: { A: '1' } })))
+})
+
+test('ignores a folder and a broken link', () => {
+  const folder = createFolder({})
+  mkdirSync(path.join(folder, '.env'))
+  symlinkSync('missing', path.join(folder, '.env.local'))
+  expect(readEnvFiles(folder)).toEqual([])
+})
+
+test('reads a file as editors save it', () => {
+  const text = '\ufeffA=1\r\nexport B="x y" # Comment\r\nEMPTY= \r\nC=\'a#b\'\r\n'
+  const [file] = readEnvFiles(createFolder({ '.env': text }))
+  expect(file!.variables).toEqual({ A: '1', B: 'x y', EMPTY: '', C: 'a#b' })
+})
