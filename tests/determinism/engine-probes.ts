@@ -116,4 +116,20 @@ export const probeLanguage = (): Record<string, string> =>
   Object.fromEntries(Object.entries(probes).map(([name, probe]) => [name, describeOutcome(probe)]))
 
 export const probeMath = (): Record<string, number> =>
-  hashMathResults(Math, Object.keys(portableMath))
+  hashMathResults(Math, [...Object.keys(portableMath), 'hypot'])
+
+/** Returns the number of microtasks that `Array.fromAsync` takes for several kinds of input. */
+export async function probeMicrotasks(): Promise<number[]> {
+  async function* generate() {
+    yield* [1, 2]
+  }
+  const counts: number[] = []
+  for (const items of [[], [1, Promise.resolve(2)], { length: 2 }, generate()]) {
+    let isDone = false
+    void Array.fromAsync(untyped(items), String).then(() => (isDone = true))
+    let count = 0
+    for (; !isDone; count++) await null
+    counts.push(count)
+  }
+  return counts
+}

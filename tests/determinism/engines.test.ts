@@ -20,21 +20,37 @@ beforeAll(async () => {
   await bundle.close()
 })
 
-/** Returns an expression whose value is the results as JSON. The probes need no host functions. */
+/** Returns an expression for a promise of the results as JSON. The probes need no host functions. */
 function createProgram(isInRealm: boolean): string {
   const realm = `${readRepositoryFile('out/workers/realm.js')}\norreryRealm.installRealm({})`
-  return `(() => { 'use strict'\n${isInRealm ? realm : ''}\n${probes}
-    return JSON.stringify({ math: probes.probeMath(), language: probes.probeLanguage() }) })()`
+  return `(async () => { 'use strict'\n${isInRealm ? realm : ''}\n${probes}
+    const [math, language] = [probes.probeMath(), probes.probeLanguage()]
+    return JSON.stringify({ math, language, microtasks: await probes.probeMicrotasks() }) })()`
 }
 
-function evaluateInNode(program: string): typeof expected {
+async function evaluateInNode(program: string): Promise<typeof expected> {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY as unknown as vm.Context)
-  return JSON.parse(vm.runInContext(program, context))
+  return JSON.parse(await vm.runInContext(program, context))
 }
 
-test(`gives the expected results in Node.js ${process.versions.node}`, () => {
-  expect(evaluateInNode(createProgram(true))).toEqual(expected)
+test(`gives the expected results in Node.js ${process.versions.node}`, async () => {
+  expect(await evaluateInNode(createProgram(true))).toEqual(expected)
 })
+
+// On other computers, the compiler of Node.js can fuse a multiplication with an addition.
+test.runIf(process.platform === 'linux' && process.arch === 'x64')(
+  'expects the results of Node.js without the realm',
+  async () => {
+    const { math, language, microtasks } = await evaluateInNode(createProgram(false))
+    // `power.test.ts` compares the powers, and the others depend on the computer's locale.
+    const isPortable = ([name]: [string, unknown]) =>
+      !/^(pow|localized numbers|collation)$/.test(name)
+    const select = (results: object) => Object.entries(results).filter(isPortable)
+    expect(select(math)).toEqual(select(expected.math))
+    expect(select(language)).toEqual(select(expected.language))
+    expect(microtasks).toEqual(expected.microtasks)
+  },
+)
 
 test('gives the expected results in Chromium', async () => {
   const browser = await launchSheetBrowser()
@@ -42,7 +58,8 @@ test('gives the expected results in Chromium', async () => {
   const page = await browser.newPage()
   // The realm removes globals that Playwright needs, so it gets its own thread. A blank page has no
   // shared memory, which the realm mentions but the probes do not use.
-  const source = `self.SharedArrayBuffer = ArrayBuffer; postMessage(${createProgram(true)})`
+  const source = `self.SharedArrayBuffer = ArrayBuffer
+    const callbacks = [postMessage, reportError]; ${createProgram(true)}.then(...callbacks)`
   const results = await page.evaluate<string>(`new Promise((resolve, reject) => {
     const worker = new Worker(URL.createObjectURL(new Blob([${JSON.stringify(source)}])))
     worker.onmessage = ({ data }) => resolve(data)
@@ -81,9 +98,11 @@ test('gives services the portable functions and operators', async () => {
 const rate = { value: 1.02 }
 rate.value **= 12
 log(String([1.02 ** 12, rate.value, Math.pow(1.02, 12), Math.sin(18), Math.cos('6')]))
+log(String([10 ** -4, Math.floor(0.0003 / 10 ** -4)]))
 handle('go', () => 1)`,
   )
   expect(first).toEqual([
-    `${'1.2682417945625457,'.repeat(3)}-0.7509872467716762,0.9601702866503661`,
+    `${'1.2682417945625455,'.repeat(3)}-0.7509872467716762,0.9601702866503661`,
+    '0.0001,2',
   ])
 })

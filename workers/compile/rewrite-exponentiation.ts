@@ -1,4 +1,4 @@
-/** Replaces `**` and `**=` with calls, because their rounding depends on the version of V8. */
+/** Replaces `**` and `**=` with calls, because their rounding depends on the operating system. */
 import type { AnyNode, AssignmentExpression, BinaryExpression, MemberExpression } from 'acorn'
 import { powerHookName as hook } from '../../app/model/protocol/compiled-module.ts'
 import type { SourceFile } from './source-file.ts'

@@ -3,7 +3,7 @@ import { getHighWord, getPowerOfTwo, scaleByPowerOfTwo } from './float-words.ts'
 import { splitLn2 } from './logarithms.ts'
 import { evaluatePolynomial } from './polynomial.ts'
 
-export const expCoefficients: readonly number[] = [
+const expCoefficients = [
   0.16666666666666602, -0.0027777777777015593, 0.00006613756321437934, -0.0000016533902205465252,
   4.1381367970572385e-8,
 ]

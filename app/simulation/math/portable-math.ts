@@ -1,15 +1,17 @@
 /**
- * The `Math` functions that ECMAScript leaves approximate, with the results of Node.js 20 on x64.
- * That version uses the algorithms and coefficients of Sun's fdlibm. Other ports, such as stdlib,
- * round differently. The order of the operations and the exact limits between the cases determine
- * the last bit, so do not simplify the expressions in this folder. `LICENSE` has fdlibm's notice.
+ * The `Math` functions whose results differ between Node.js and Electron, or between computers.
+ * These versions have the results of Node.js 26 on x64, which uses the algorithms and coefficients
+ * of Sun's fdlibm for all but `pow`. Other ports, such as stdlib, round differently. The order of
+ * the operations and the exact limits between the cases determine the last bit, so do not simplify
+ * the expressions in this folder. `LICENSE` has fdlibm's notice.
  */
+
+import { cbrt } from './cube-root.ts'
 import { exp, expm1 } from './exponential.ts'
 import { acosh, asinh, atanh, cosh, sinh, tanh } from './hyperbolic.ts'
 import { acos, asin, atan, atan2 } from './inverse-trigonometric.ts'
 import { log, log1p, log2, log10 } from './logarithms.ts'
 import { pow } from './power.ts'
-import { cbrt, hypot } from './roots.ts'
 import { cos, sin, tan } from './trigonometric.ts'
 
 /** Like the built-in functions, these convert their arguments to numbers. */
@@ -26,7 +28,6 @@ export const portableMath = {
   cosh: (x: number): number => cosh(+x),
   exp: (x: number): number => exp(+x),
   expm1: (x: number): number => expm1(+x),
-  hypot: Object.defineProperty(hypot, 'length', { value: 2 }),
   log: (x: number): number => log(+x),
   log10: (x: number): number => log10(+x),
   log1p: (x: number): number => log1p(+x),

@@ -22,9 +22,9 @@ function traceSort({ sort }: typeof portableSorting, seed: number, isShuffle: bo
 
 const seeds = Array.from({ length: 200 }, (_, seed) => seed)
 
-test('sorts stably', () => {
+test.each([false, true])('makes the comparisons of Node.js (shuffle: %s)', (isShuffle) => {
   for (const seed of seeds)
-    expect(traceSort(portableSorting, seed, false).result).toBe(traceSort([], seed, false).result)
+    expect(traceSort(portableSorting, seed, isShuffle)).toEqual(traceSort([], seed, isShuffle))
 })
 
 test.each(['sort', 'toSorted'] as const)(

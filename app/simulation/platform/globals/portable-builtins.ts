@@ -1,4 +1,4 @@
-/** Makes the built-ins that differ between versions of V8 behave in the same way on each. */
+/** Gives the built-ins that differ between Node.js and Electron the behavior of Node.js 26. */
 import { portableMath } from '../../math/portable-math.ts'
 import { type Comparator, timsort } from './timsort.ts'
 
@@ -36,21 +36,7 @@ function sortArray(array: unknown[], compare: Comparator): unknown[] {
   return array
 }
 
-/** The built-in takes a different number of microtasks in each version. */
-async function fromAsync(
-  items: Iterable<unknown> | ArrayLike<unknown>,
-  change?: (value: unknown, index: number) => unknown,
-): Promise<unknown[]> {
-  const all: unknown[] = []
-  const isIterable = Symbol.iterator in items || Symbol.asyncIterator in items
-  for await (const item of isIterable ? (items as Iterable<unknown>) : Array.from(items)) {
-    all.push(change === undefined ? item : await change(item, all.length))
-  }
-  return all
-}
-
 export function installPortableBuiltins(): void {
   Object.assign(Math, portableMath)
   Object.assign(Array.prototype, portableSorting)
-  Object.assign(Array, { fromAsync })
 }

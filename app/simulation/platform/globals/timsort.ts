@@ -1,9 +1,11 @@
-/** Timsort, with exactly the comparisons that Node.js 20 makes, in the same order. */
+/** Timsort, with exactly the comparisons that Node.js 26 makes, in the same order. */
 
 export type Comparator = (a: unknown, b: unknown) => number
 
 /** After this many consecutive items from one run, a merge searches instead of stepping. */
 const initialGallopThreshold = 7
+/** A shorter array is sorted by insertion alone, without a search for ordered items. */
+const minSizeForRuns = 8
 
 interface SortState {
   readonly items: unknown[]
@@ -16,6 +18,10 @@ const isLess = (compare: Comparator, a: unknown, b: unknown): boolean => +compar
 
 export function timsort(items: unknown[], compare: Comparator): void {
   const state = { items, compare, gallopThreshold: initialGallopThreshold }
+  if (items.length < minSizeForRuns) {
+    insertItems(state, 0, 1, items.length)
+    return
+  }
   let minRun = items.length
   let roundUp = 0
   for (; minRun >= 64; minRun >>= 1) roundUp |= minRun & 1
@@ -43,7 +49,8 @@ export function timsort(items: unknown[], compare: Comparator): void {
 }
 
 /** Finds the ordered items at `start`, extends them by binary insertion, and returns their end. */
-function createRun({ items, compare }: SortState, start: number, minEnd: number): number {
+function createRun(state: SortState, start: number, minEnd: number): number {
+  const { items, compare } = state
   if (start + 1 === items.length) return items.length
   const isDescending = isLess(compare, items[start + 1], items[start])
   let end = start + 2
@@ -53,7 +60,13 @@ function createRun({ items, compare }: SortState, start: number, minEnd: number)
     items[low] = items[high]
     items[high] = item
   }
-  for (; end < minEnd; end++) {
+  insertItems(state, start, end, minEnd)
+  return Math.max(end, minEnd)
+}
+
+/** Inserts each item from `first` until `limit` into the ordered items that begin at `start`. */
+function insertItems({ items, compare }: SortState, start: number, first: number, limit: number) {
+  for (let end = first; end < limit; end++) {
     const item = items[end]
     let low = start
     for (let high = end; low < high;) {
@@ -64,7 +77,6 @@ function createRun({ items, compare }: SortState, start: number, minEnd: number)
     for (let at = end; at > low; at--) items[at] = items[at - 1]
     items[low] = item
   }
-  return end
 }
 
 /**

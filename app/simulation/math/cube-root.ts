@@ -15,26 +15,3 @@ export function cbrt(x: number): number {
   const quotient = x / (root * root)
   return root + root * ((quotient - root) / (root + root + quotient))
 }
-
-/** Scales the values to avoid an overflow, and adds their squares by Kahan summation. */
-export function hypot(...values: number[]): number {
-  let largest = 0
-  let hasNaN = false
-  for (let i = 0; i < values.length; i++) {
-    const size = Math.abs(values[i]!)
-    values[i] = size
-    if (size > largest) largest = size
-    hasNaN ||= Number.isNaN(size)
-  }
-  if (largest === Number.POSITIVE_INFINITY) return largest
-  if (hasNaN) return Number.NaN
-  if (largest === 0) return 0
-  let sum = 0
-  let error = 0
-  for (const value of values) {
-    const term = (value / largest) * (value / largest) - error
-    error = sum + term - sum - term
-    sum += term
-  }
-  return Math.sqrt(sum) * largest
-}
