@@ -85,10 +85,25 @@ export interface ProgramTiming {
   readonly isSettled: boolean
 }
 
-/** Why the parent has ended a run early. */
+/** Why the parent has ended a run early, or why the run proves nothing. */
 export type ProgramInterruption =
-  /** `reason` is a clause such as `exited with code 1`. */
-  | { readonly kind: 'exited'; readonly reason: string; readonly isRestart: boolean }
+  | {
+      readonly kind: 'exited'
+      /** A clause such as `exited with code 1`. */
+      readonly reason: string
+      readonly isRestart: boolean
+      /** The variables that Orrery took for a server's, although the program may listen there. */
+      readonly listeners?: readonly { readonly name: string; readonly hasHost: boolean }[]
+      /** The variables for a port without which Orrery could not redirect a host. */
+      readonly missingPorts?: readonly string[]
+    }
+  /** The program has connected to an address that replaced a server of the user. */
+  | {
+      readonly kind: 'trapped'
+      readonly variables: readonly string[]
+      /** What else Orrery has refused in this run. */
+      readonly refusal: string | undefined
+    }
   | { readonly kind: 'notReady'; readonly port: number; readonly needsPort: boolean }
   | { readonly kind: 'refused'; readonly message: string }
   | { readonly kind: 'full' }

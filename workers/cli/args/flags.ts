@@ -4,7 +4,7 @@ import { failOnViolationFlags } from './fail-on-violation.ts'
 import type { CliFlagTable } from './flag-definition.ts'
 import { serverFlags } from './host.ts'
 import type { CliRequest } from './parsed-command-types.ts'
-import { serviceFlag } from './service.ts'
+import { serviceFlags } from './service.ts'
 import { sweepFlags } from './sweep.ts'
 import { verifyFlags } from './verify.ts'
 
@@ -44,7 +44,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   run: {
     ...runFlags,
     exercise: { value: 'ID', help: 'Also evaluate the check of an exercise.' },
-    service: serviceFlag,
+    ...serviceFlags,
     comparisons: { help: "Also evaluate the lab's comparisons across several runs." },
     json: jsonFlag,
     watch: { help: 'Print every event while the lab runs.' },
@@ -56,7 +56,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   sweep: {
     ...runFlags,
     ...sweepFlags,
-    service: serviceFlag,
+    ...serviceFlags,
     report: reportFlag,
     json: jsonFlag,
     ...failOnViolationFlags,
@@ -114,7 +114,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   },
   exercise: {
     code: { value: 'DIR', help: 'Grade the service files in a folder.' },
-    service: serviceFlag,
+    ...serviceFlags,
     save: { value: 'FILE', help: 'Save the run that decides the verdict on --service.' },
     result: { value: 'FILE', help: 'Write the verdict on --service for the window.' },
     start: { value: 'DIR', help: 'Write the starting code to a folder.' },

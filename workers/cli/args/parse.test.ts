@@ -147,7 +147,7 @@ describe('usage errors', () => {
   const commands =
     'the valid values are list, run, sweep, step, serve, trace, compare, replay, sql, exercise, starter, challenge, board, grade, note, verify, merge, postgres, export, new, types and patch.'
   const flags =
-    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --comparisons, --json, --watch, --csv, --save, --report, --fail-on-violation and --no-fail-on-violation'
+    '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --env, --comparisons, --json, --watch, --csv, --save, --report, --fail-on-violation and --no-fail-on-violation'
   test.each([
     ['', `Missing command: ${commands}`],
     ['rnu outbox', `Unknown command "rnu": ${commands} Did you mean run?`],

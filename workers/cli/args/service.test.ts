@@ -19,3 +19,15 @@ test('an exercise is solved by a program or by code, but not by both', () => {
     '--code and --service cannot be used together.',
   )
 })
+
+test.each(['run outbox', 'sweep outbox', 'exercise outbox build'])('%s accepts --env', (line) => {
+  expect(JSON.stringify(parse(`${line} --env A=http://a?b=c --env B=`, 'order=true'))).toContain(
+    '"env":{"A":"http://a?b=c","B":""}',
+  )
+})
+
+test('--env needs a value and a program, and cannot set PORT', () => {
+  expect(() => parse('run outbox --env A', 'order=true')).toThrow('needs a name and a value')
+  expect(() => parse('run outbox --env PORT=1', 'order=true')).toThrow('cannot set PORT')
+  expect(() => parseCliArguments(['run', 'outbox', '--env', 'A=1'])).toThrow('needs a program')
+})

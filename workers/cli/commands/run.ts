@@ -42,7 +42,7 @@ import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
-import { toExitReasons } from '../program/format-program-report.ts'
+import { reportProgramVerdict } from '../program/format-program-report.ts'
 import {
   describeProgramFailure,
   formatProgramRun,
@@ -140,8 +140,9 @@ export async function executeRunCommand(
     terminal.printError(terminal.style('red', formatProblemLine(error, spec)))
     return 1
   }
+  if (program !== undefined)
+    return reportProgramVerdict(terminal, program.verdict, request.failOnViolation)
   if (!request.failOnViolation) return 0
-  if (program !== undefined) return reportVerdict(terminal, toExitReasons(program.verdict))
   return reportVerdict(terminal, evaluateRun(done.result, !spec.withoutScenarioFaults, comparisons))
 }
 

@@ -15,7 +15,7 @@ import { formatFaultForTerminal } from '../output/format-fault.ts'
 import { escapeControlCharacters } from '../output/input-report.ts'
 import { formatStorySection } from '../output/story-report.ts'
 import type { Terminal } from '../output/terminal.ts'
-import type { Verdict } from '../output/violation-exit-code.ts'
+import { reportVerdict } from '../output/violation-exit-code.ts'
 
 const maxOutputLines = 20
 
@@ -56,12 +56,21 @@ export function explainVerdict(verdict: ProgramVerdict): string {
   )
 }
 
-/** Returns the reasons for the exit code of `--fail-on-violation`. */
-export function toExitReasons(verdict: ProgramVerdict): Verdict {
-  return {
-    violations: verdict.result === 'failed' ? [`The check "${verdict.failure.check}" failed.`] : [],
-    gaps: verdict.result === 'withheld' ? [verdict.reason] : [],
-  }
+/** Returns the exit code. A program that could not be tested is an error under every option. */
+export function reportProgramVerdict(
+  terminal: Terminal,
+  verdict: ProgramVerdict,
+  failOnViolation: boolean | undefined,
+): number {
+  if (failOnViolation)
+    return reportVerdict(terminal, {
+      violations:
+        verdict.result === 'failed' ? [`The check "${verdict.failure.check}" failed.`] : [],
+      gaps: verdict.result === 'withheld' ? [verdict.reason] : [],
+    })
+  if (verdict.result !== 'withheld' || verdict.cause !== 'start') return 0
+  terminal.printError(terminal.style('red', verdict.reason))
+  return 1
 }
 
 export function formatResultLabel(terminal: Terminal, result: ProgramVerdict['result']): string {

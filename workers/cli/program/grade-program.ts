@@ -7,7 +7,6 @@ import type { ExerciseArgs } from '../args/exercise.ts'
 import { UsageError } from '../args/usage-error.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
-import { reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile } from '../output/write-file.ts'
 import { type CliCommandContext, loadStartingCode } from '../resolve-run-arguments.ts'
 import { createProgramReport, type GradedProgram } from './create-program-report.ts'
@@ -15,7 +14,7 @@ import {
   formatProgramNotice,
   formatProgramReport,
   formatResultLabel,
-  toExitReasons,
+  reportProgramVerdict,
 } from './format-program-report.ts'
 import { type JudgedTrial, ProgramJudge } from './program-judge.ts'
 import { repeatWithoutFaults } from './repeat-without-faults.ts'
@@ -103,5 +102,5 @@ export async function executeProgramExercise(
     terminal.printError(await saveReplayFile(context, save, run))
   }
   if (resultError !== undefined) throw resultError
-  return failOnViolation ? reportVerdict(terminal, toExitReasons(report.verdict)) : 0
+  return reportProgramVerdict(terminal, report.verdict, failOnViolation)
 }

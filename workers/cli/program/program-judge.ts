@@ -17,6 +17,7 @@ import {
 import { tallyRequests } from '../../../app/simulation/judging/exercise/failed-requests.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { LiveSettings } from '../../live/live-settings.ts'
+import type { UserVariables } from '../../live/program/merge-variables.ts'
 import {
   type EndedProgramTrial,
   type OutsideProgram,
@@ -27,6 +28,7 @@ import { UsageError } from '../args/usage-error.ts'
 import { readLabLiveSettings } from '../read-lab-live-settings.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import { describeServiceUse } from './describe-service-use.ts'
+import { readUserVariables } from './read-user-variables.ts'
 
 export interface JudgedTrial {
   readonly trial: ProgramTrial
@@ -73,6 +75,7 @@ export class ProgramJudge {
   #base: RunSpec
   #referenceCode: RunSpec['code']
   readonly #settings: LiveSettings
+  readonly #userVariables: UserVariables
   readonly #references = new Map<ProgramTrial, TrialFacts['reference']>()
   readonly #handlers = new Set<string>()
   #needsPort = false
@@ -90,6 +93,7 @@ export class ProgramJudge {
     this.deployment = deployment
     this.#referenceCode = referenceCode
     this.#settings = readLabLiveSettings(context.folder, base.lab)
+    this.#userVariables = readUserVariables(program)
   }
 
   /** `base` has the code of the other services. Throws a {@link UsageError} for a wrong service. */
@@ -169,6 +173,7 @@ export class ProgramJudge {
     const { stop, done } = runProgramTrial(this.#context.supervisor, {
       spec: this.#createSpec(trial),
       program: this.program,
+      userVariables: this.#userVariables,
       settings: this.#settings,
       needsPort: this.#needsPort,
       handlers: [...this.#handlers],

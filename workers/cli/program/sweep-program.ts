@@ -5,14 +5,13 @@ import type { CliRequest } from '../args/parsed-command-types.ts'
 import { saveFailureReport } from '../output/save-failure-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { reportVerdict } from '../output/violation-exit-code.ts'
 import type { CliCommandContext, ResolvedCliRun } from '../resolve-run-arguments.ts'
 import { createSweepReport, isMissed } from './create-sweep-report.ts'
 import {
   explainVerdict,
   formatProgramNotice,
   formatResultLabel,
-  toExitReasons,
+  reportProgramVerdict,
 } from './format-program-report.ts'
 import { describeRepetitions, describeSweepRun, formatSweepReport } from './format-sweep-report.ts'
 import { ProgramJudge } from './program-judge.ts'
@@ -88,5 +87,5 @@ export async function executeProgramSweep(
     terminal.printError(await saveFailureReport(request.report, failure))
   }
   if (sweep.isStopped && failed === undefined) return 1
-  return request.failOnViolation ? reportVerdict(terminal, toExitReasons(verdict)) : 0
+  return reportProgramVerdict(terminal, verdict, request.failOnViolation)
 }

@@ -10,8 +10,10 @@ import { parseRequestLine } from '../../../app/model/protocol/user-inputs.ts'
 import { AmqpCommandParser } from '../../../app/simulation/engine/amqp/frames.ts'
 import { type GatePorts, InputGate } from '../input-gate.ts'
 import { LiveListeners } from '../live-listeners.ts'
+import type { AddressTraps } from './addresses/address-traps.ts'
+import type { UserVariables } from './merge-variables.ts'
 import { type ProcessTree, startProcessTree } from './process-tree.ts'
-import { createProgramEnvironment } from './program-environment.ts'
+import { createProgramEnvironment, type ProgramEnvironment } from './program-environment.ts'
 import { chooseProgramPort, findListeningHost } from './program-port.ts'
 import { type ResponseInput, readProgramResponse, selectHeaders } from './read-program-response.ts'
 
@@ -21,6 +23,8 @@ export interface ProgramInstanceOptions {
   readonly command: string
   readonly folder: string
   readonly temporaryFolder: string
+  readonly userVariables: UserVariables
+  readonly traps: AddressTraps
   readonly system: LiveSystem
   /** If no client calls the service, its first consumer also shows that it is ready. */
   readonly needsPort: boolean
@@ -46,6 +50,8 @@ export class ProgramInstance {
   isReady = false
   /** Whether the run has closed or refused one of its connections, as during an outage. */
   hasLostConnection = false
+  /** Present once the process has started. */
+  environment: ProgramEnvironment | undefined
   readonly #id: number
   readonly #options: ProgramInstanceOptions
   readonly #listeners: LiveListeners
@@ -98,14 +104,24 @@ export class ProgramInstance {
   }
 
   async #start({ database, env, knobs }: Command<'start'>): Promise<void> {
-    const { command, folder, temporaryFolder, system, onLine, onExit } = this.#options
+    const { command, folder, temporaryFolder, userVariables, traps, system } = this.#options
+    const { onLine, onExit } = this.#options
     const databases = database === undefined ? [] : [database]
     const addresses = await this.#listeners.open({ ...system, databases })
     const port = await chooseProgramPort()
+    this.environment = await createProgramEnvironment(userVariables, {
+      addresses,
+      port,
+      temporaryFolder,
+      env,
+      knobs,
+      openTrap: (names) => traps.openTrap(names),
+      openAlias: (target, defaultPorts) => traps.openAlias(target, defaultPorts),
+      chooseFreePort: chooseProgramPort,
+    })
     if (this.#isKilled) return
     this.#address.port = port
-    const settings = { addresses, port, temporaryFolder, env, knobs }
-    const variables = createProgramEnvironment(process.env, settings)
+    const { variables } = this.environment
     this.#tree = startProcessTree({ command, folder, env: variables, onLine, onExit })
     const deadlineMs = performance.now() + programLimits.startMs
     while (!this.#isKilled && !this.isReady) {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -29,4 +30,17 @@ test('reads a file as editors save it', () => {
   const text = '\ufeffA=1\r\nexport B="x y" # Comment\r\nEMPTY= \r\nC=\'a#b\'\r\n'
   const [file] = readEnvFiles(createFolder({ '.env': text }))
   expect(file!.variables).toEqual({ A: '1', B: 'x y', EMPTY: '', C: 'a#b' })
+})
+
+test('reads UTF-16, and the syntax of other loaders', () => {
+  const text = Buffer.from('\ufeffA: 1\rexport\tB=2\n', 'utf16le')
+  expect(readEnvFiles(createFolder({ '.env': text }))[0]!.variables).toEqual({ A: '1', B: '2' })
+})
+
+test.skipIf(process.platform === 'win32')('refuses a pipe and a huge file', () => {
+  const folder = createFolder({})
+  execFileSync('mkfifo', [path.join(folder, '.env')])
+  expect(() => readEnvFiles(folder)).toThrow('.env is a named pipe')
+  const huge = createFolder({ '.env': Buffer.alloc(2 << 20) })
+  expect(() => readEnvFiles(huge)).toThrow('.env is larger than 1 MB')
 })

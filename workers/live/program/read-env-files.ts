@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { parseEnv } from 'node:util'
+import { decodeDamagedText } from '../../../app/analysis/formats/decode-text.ts'
 
 export interface EnvFile {
   /** The name in its folder, such as `.env.local`. */
@@ -12,21 +13,37 @@ export interface EnvFile {
 
 /** Matches `.env`, `.env.production.local`, `dev.env`, `.envrc`, and `.flaskenv`. */
 const envFilePattern = /^\.env([.-].+)?$|\.env$|^\.(envrc|flaskenv)$/
-/** No program loads the files that document its settings. */
-const examplePattern = /(^|[.-])(example|sample|template)([.-]|$)/
+/** No program loads the files that document its settings, or those of an editor. */
+const ignoredPattern = /(^|[.-])(example|sample|template|sw[op])([.-]|$)/
+const maxFileBytes = 1 << 20
 
-function readVariables(file: string): EnvFile['variables'] {
-  const text = new TextDecoder().decode(readFileSync(file))
-  // After `NAME= `, the parser would take the next line as the value, unlike other loaders.
-  const lines = text.split('\n').map((line) => line.trimEnd())
-  return parseEnv(lines.join('\n')) as Record<string, string>
+/**
+ * Other loaders also accept `NAME: value` and a tab after `export`. After `NAME= `, the parser of
+ * Node.js would take the next line as the value.
+ */
+const normalizeLine = (line: string): string =>
+  line
+    .trimEnd()
+    .replace(/^\s*export\s+/, '')
+    .replace(/^(\s*[\w.]+):\s+/, '$1=')
+
+function readEnvFile(folder: string, name: string): EnvFile[] {
+  const file = path.join(folder, name)
+  const stats = statSync(file, { throwIfNoEntry: false })
+  // A secret manager can serve the file through a pipe, from which a read may never return.
+  if (stats?.isFIFO()) throw new Error(`${name} is a named pipe`)
+  // A Python environment can also be named `.env`.
+  if (!stats?.isFile()) return []
+  if (stats.size > maxFileBytes) throw new Error(`${name} is larger than 1 MB`)
+  const lines = decodeDamagedText(readFileSync(file)).split(/\r\n?|\n/)
+  return [
+    { name, variables: parseEnv(lines.map(normalizeLine).join('\n')) as EnvFile['variables'] },
+  ]
 }
 
-/** Returns the files in the order of their names. A Python environment named `.env` is ignored. */
-export function readEnvFiles(folder: string): EnvFile[] {
-  return readdirSync(folder)
-    .filter((name) => envFilePattern.test(name) && !examplePattern.test(name))
-    .filter((name) => statSync(path.join(folder, name), { throwIfNoEntry: false })?.isFile())
+/** Returns the files in the order of their names. Throws if one cannot be read. */
+export const readEnvFiles = (folder: string): EnvFile[] =>
+  readdirSync(folder)
+    .filter((name) => envFilePattern.test(name) && !ignoredPattern.test(name))
     .sort()
-    .map((name) => ({ name, variables: readVariables(path.join(folder, name)) }))
-}
+    .flatMap((name) => readEnvFile(folder, name))

@@ -22,7 +22,10 @@ import { type GatePorts, InputGate } from '../input-gate.ts'
 import { appendLiveReport } from '../live-recording.ts'
 import type { LiveSettings } from '../live-settings.ts'
 import { createLivePassword } from '../start-live-run.ts'
+import { AddressTraps } from './addresses/address-traps.ts'
+import type { UserVariables } from './merge-variables.ts'
 import { createTemporaryFolder } from './process-tree.ts'
+import type { ProgramEnvironment } from './program-environment.ts'
 import { ProgramInstance } from './program-instance.ts'
 
 export interface OutsideProgram {
@@ -38,6 +41,7 @@ export interface OutsideProgram {
 export interface ProgramTrialOptions {
   readonly spec: RunSpec
   readonly program: OutsideProgram
+  readonly userVariables: UserVariables
   readonly settings: Pick<LiveSettings, 'fixedDate' | 'programChecks' | 'programConnectsFirst'>
   /** Whether any client calls the service. */
   readonly needsPort: boolean
@@ -67,6 +71,10 @@ type StartCommand = Extract<ProcessCommand, { kind: 'start' }>
 const maxOutputLines = 500
 /** A restart can fail because of a lock that the previous process held. */
 const maxFailedRestarts = 3
+/** A program that has reached a trap and is not ready after this time probably waits for it. */
+const trappedStartMs = 15_000
+const addressInUsePattern =
+  /EADDRINUSE|address (is )?(already )?in use|port \d+ (is|was) (already )?in use/i
 
 class ProgramTrial {
   readonly job: LabProcessJobHandle<RunDoneReport>
@@ -83,6 +91,10 @@ class ProgramTrial {
     notify: (message) => this.#interrupt({ kind: 'refused', message }),
   }
   readonly #gate: InputGate
+  readonly #traps = new AddressTraps(() => this.#noteTrap())
+  #trapTimer: NodeJS.Timeout | undefined
+  /** That of the latest process that did not become ready. */
+  #failedEnvironment: ProgramEnvironment | undefined
   #system: LiveSystem | undefined
   #timing: ProgramTiming | undefined
   #interruption: ProgramInterruption | undefined
@@ -125,6 +137,13 @@ class ProgramTrial {
     this.#send({ kind: 'stop' })
   }
 
+  /** The run continues, so that one message can name every variable that the program uses. */
+  #noteTrap(): void {
+    this.#trapTimer ??= setTimeout(() => {
+      if (!this.#hasBeenReady) this.#send({ kind: 'stop' })
+    }, trappedStartMs)
+  }
+
   #receive(report: LiveReport): void {
     const { ready, timing, commands, sentAtMs } = report
     appendLiveReport(this.#recording, report)
@@ -160,11 +179,13 @@ class ProgramTrial {
       this.#interrupt({ kind: 'refused', message })
     }
     if (this.#interruption !== undefined) return
-    const { program, needsPort, onReady } = this.#options
+    const { program, userVariables, needsPort, onReady } = this.#options
     const instance: ProgramInstance = new ProgramInstance(start, {
       command: program.command,
       folder: program.folder,
       temporaryFolder: this.#temporaryFolder.path,
+      userVariables,
+      traps: this.#traps,
       system: this.#system!,
       needsPort,
       gate: this.#gate,
@@ -189,6 +210,7 @@ class ProgramTrial {
   /** A process may exit during an outage and rely on its restart, as a service of the lab can. */
   #handleExit(id: number, instance: ProgramInstance, reason: string): void {
     const hasFailedToStart = !instance.isReady && !instance.hasLostConnection
+    if (hasFailedToStart) this.#failedEnvironment = instance.environment
     if (hasFailedToStart && (!this.#hasBeenReady || ++this.#failedRestarts >= maxFailedRestarts))
       this.#interrupt({ kind: 'exited', reason, isRestart: this.#hasBeenReady })
     else instance.reportExit(reason)
@@ -215,10 +237,35 @@ class ProgramTrial {
     this.#options.onOutput?.(line)
   }
 
+  /** The output and the traps are complete only after the processes have ended. */
+  #explainInterruption(): ProgramInterruption | undefined {
+    const interruption = this.#interruption
+    const variables = [...this.#traps.reached].sort()
+    if (variables.length > 0) {
+      const refusal = interruption?.kind === 'refused' ? interruption.message : undefined
+      return { kind: 'trapped', variables, refusal }
+    }
+    if (interruption?.kind !== 'exited' || this.#failedEnvironment === undefined)
+      return interruption
+    const { possibleListeners, missingPorts, variables: values } = this.#failedEnvironment
+    const output = this.#output.map(({ text }) => text).join('\n')
+    if (!addressInUsePattern.test(output)) return { ...interruption, missingPorts }
+    const named = possibleListeners.filter((name) =>
+      output.includes(values[name]!.split(':').at(-1)!),
+    )
+    const listeners = (named.length > 0 ? named : possibleListeners).map((name) => ({
+      name,
+      hasHost: values[name]!.includes(':'),
+    }))
+    return { ...interruption, listeners }
+  }
+
   async finish(done: RunDoneReport): Promise<EndedProgramTrial> {
     this.#waitingStarts.length = 0
     for (const id of this.#instances.keys()) this.#kill(id)
     await Promise.all(this.#killings)
+    clearTimeout(this.#trapTimer)
+    this.#traps.close()
     this.#temporaryFolder.remove()
     this.#recording.outsideCredentials = []
     return {
@@ -228,7 +275,7 @@ class ProgramTrial {
       output: this.#output,
       replacedCredentials: [...this.#gate.credentials.replacedNames],
       timing: this.#timing,
-      interruption: this.#interruption,
+      interruption: this.#explainInterruption(),
     }
   }
 }

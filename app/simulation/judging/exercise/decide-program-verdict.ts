@@ -5,6 +5,7 @@
  * A violated safety invariant, such as a double charge, counts on any computer. A missing effect
  * counts if the program had time to produce it. A failed request counts only if nothing was late.
  */
+import { formatList } from '../../../model/lab/name-suggestions.ts'
 import {
   type ProgramInterruption,
   type ProgramPlan,
@@ -75,6 +76,34 @@ const withhold = (
   remedy: string,
 ): WithheldVerdict => ({ result: 'withheld', cause, reason, remedy })
 
+type Interruption<Kind> = Extract<ProgramInterruption, { kind: Kind }>
+
+function explainTrap({ variables, refusal }: Interruption<'trapped'>): WithheldVerdict {
+  const options = variables.map((name) => `--env ${name}=VALUE`).join(' ')
+  const remedy = `To use test servers, add ${options}. If the program can do without a server, leave its value empty.`
+  return withhold(
+    'start',
+    `The program connected through ${formatList(variables)}. Orrery took the connection, so that it did not reach a real server.`,
+    refusal === undefined ? remedy : `${remedy} ${refusal}`,
+  )
+}
+
+function suggestStartupRemedy({
+  listeners = [],
+  missingPorts = [],
+}: Interruption<'exited'>): string {
+  if (listeners.length > 0) {
+    const names = formatList(listeners.map(({ name }) => name))
+    const { name, hasHost } = listeners[0]!
+    const host = hasHost ? '127.0.0.1:' : ''
+    return `Orrery took ${names} for the address of a server. If the program serves its requests there, begin the command with ${name}=${host}$PORT, in single quotes. For a further listener, add --env ${name}=${host}0.`
+  }
+  const remedy =
+    'Read its output, and check that you have set it up in the current folder. The command must keep running in the foreground.'
+  if (missingPorts.length === 0) return remedy
+  return `${remedy} On this computer, Orrery can redirect a host only together with its port, so define and read ${formatList(missingPorts)}.`
+}
+
 function explainInterruption({ run, reference }: TrialFacts): WithheldVerdict | undefined {
   const { interruption, program, virtualMs } = run
   switch (interruption?.kind) {
@@ -90,8 +119,10 @@ function explainInterruption({ run, reference }: TrialFacts): WithheldVerdict | 
         : withhold(
             'start',
             `The program ${interruption.reason} before it was ready.`,
-            'Read its output, and check that you have set it up in the current folder. The command must keep running in the foreground.',
+            suggestStartupRemedy(interruption),
           )
+    case 'trapped':
+      return explainTrap(interruption)
     case 'notReady': {
       const consumer = interruption.needsPort ? '' : ' or start a consumer'
       return withhold(
@@ -131,13 +162,13 @@ function findObstacle(facts: TrialFacts): WithheldVerdict | undefined {
     return withhold(
       'start',
       `The program responded with ${run.program.rejection}, and it did not connect to Orrery's database.`,
-      'Make sure that it accepts this request, and that no file, such as .env, overrides DATABASE_URL.',
+      'Make sure that it accepts this request, and that it connects to DATABASE_URL.',
     )
   if (run.program.ignoresDatabase)
     return withhold(
       'start',
       "The program did not connect to Orrery's database, so it may have used another one.",
-      'Connect to DATABASE_URL at startup, and make sure that no file, such as .env, overrides it.',
+      'Connect to DATABASE_URL at startup, and make sure that no address in the code or in a configuration file overrides it.',
     )
   const fault = run.faults.find((it) => isUnsupported(it, service))
   if (fault !== undefined) {
