@@ -25,6 +25,13 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     [{ route: '/webhook' }, /"route" in settings.json must be a method and a path/],
     [{ effectQuery: 'select 1' }, /unknown setting "effectQuery"/],
     [{ payload: { id: 'evt_1' } }, /must contain \{id\}/],
+    [{ headers: { a: '{signatur}' } }, /"headers" .* placeholder \{signatur\}.*\{signature\}/],
+    [{ headers: { a: '旦' } }, /"headers" in settings.json must be .* ASCII/],
+    [{ signedText: '{payload}' }, /"signedText" .* placeholder \{payload\}/],
+    [{ payload: ['{id}', 'v{verison}'] }, /"payload" .* placeholder \{verison\}/],
+    [{ payload: ['{id}', '{signature}'] }, /"payload" .* placeholder \{signature\}/],
+    [{ payload: ['{id}', '{accountId}'] }, /"payload" .* placeholder \{accountId\}/],
+    [{ payload: ['{{id}}'] }, /"payload" .* placeholder \{\{id\}\}/],
   ] as const)('rejects %j', async ([changes, message]) => {
     const { code, error } = await runOrreryCli('run', await createLab('webhook', changes))
     expect([code, error]).toEqual([1, expect.stringMatching(message)])
@@ -50,6 +57,54 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
   })
 
   test.for([
+    ['webhook', 'receiver'],
+    ['job', 'job'],
+  ] as const)('%s sends numbers and text as they are written', async ([template, service]) => {
+    const lab = await createLab(template, {
+      id: 'a{number}',
+      payload: 'PAYLOAD',
+      headers: 'HEADERS',
+    })
+    const rest = String.raw`"n":820982911946154508,"2":[10.50,1e3],"1":"Dear {name}, {constructor} \u007bid} ë"`
+    const file = path.join(lab, 'settings.json')
+    const text = readFileSync(file, 'utf8')
+      .replace('"PAYLOAD"', `{ "id": "{id}",\r\n ${rest}, "kind": "{toString}" }`)
+      .replace('"HEADERS"', '{ "x-shop": 820982911946154508 }')
+    writeFileSync(file, text)
+    const { error } = await runOrreryCliIn(
+      programsFolder,
+      'run',
+      lab,
+      '--service',
+      `${service}='${process.execPath}' echo.mjs`,
+    )
+    expect(error.replace(/"a\d+"/, 'ID')).toContain(
+      `820982911946154508 {"id":ID,${rest},"kind":"{toString}"}`,
+    )
+  })
+
+  test('tells the effects of a job apart by all their columns', slow, async (context) => {
+    const effectsQuery = `select r.id, i.id, '{}'::jsonb from runs r join invoices i on i.run_id = r.id`
+    const lab = await createLab('job', { effectsQuery })
+    const { verdict } = await runProgram(
+      context,
+      `job='${process.execPath}' invoices.mjs`,
+      'run',
+      lab,
+    )
+    expect(verdict).toEqual({ result: 'passed' })
+  })
+
+  test('a program that never starts is an error for run', async () => {
+    const { code, error } = await runOrreryCli(
+      'run',
+      await createLab('job'),
+      '--service=job=exit 7',
+    )
+    expect([code, error]).toEqual([1, expect.stringContaining('exited with code 7 before')])
+  })
+
+  test.for([
     [{ effectsQuery: 'select event_id from credit' }, 'withheld', /"credit" does not exist/],
     [{ effectsQuery: 'delete from credits returning *' }, 'withheld', /read-only/],
     [{ effectsQuery: 'select id from accounts' }, 'failed', /such as acct_.* may be wrong/],
@@ -58,6 +113,11 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     // The trace also has a table with this name.
     [{ effectsQuery: 'select id from public.events;', versionsQuery: null }, 'passed', /./],
     [{ id: '{number}' }, 'passed', /./],
+    [
+      { effectsQuery: 'select event_id, 1 as event_id, 2 as "0" from credits; -- x' },
+      'passed',
+      /./,
+    ],
   ] as const)('with %j, the result is %s', slow, async ([changes, result, text], context) => {
     const lab = await createLab('webhook', changes)
     const { verdict } = await runProgram(context, receiver('correct'), 'run', lab)

@@ -9,5 +9,7 @@ export function compileSettings(file: string, text: string): CompileResult {
   } catch (error) {
     return { ok: false, problem: { code: 'syntax', message: (error as Error).message, file } }
   }
-  return compileLab(file, `export default JSON.parse(${JSON.stringify(text)})`)
+  // An import that ends in `?raw` reads the export `text`.
+  const code = `export const text = ${JSON.stringify(text)}; export default JSON.parse(text)`
+  return compileLab(file, code)
 }

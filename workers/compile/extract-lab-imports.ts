@@ -12,6 +12,9 @@ import {
 import type { ScopeAnalysis } from './scopes.ts'
 import type { SourceFile } from './source-file.ts'
 
+/** As in Vite, this imports the text of the file, in which numbers keep all their digits. */
+const settingsTextSpecifier = `./${labSettingsFile}?raw`
+
 /**
  * Removes the imports of a lab file other than those from the SDK, and returns them as links to
  * paths within the lab. Reports every import that is not allowed.
@@ -29,7 +32,12 @@ export function extractLabLinks(sourceFile: SourceFile, names: ScopeAnalysis): M
       continue
     }
     const line = sourceFile.lines.at(statement.start)
-    links.push({ from, bindings: listUsedBindings(statement, names), line, encodedLine: line })
+    const bindings = listUsedBindings(statement, names).map((binding) =>
+      specifier === settingsTextSpecifier && binding.name === 'default'
+        ? { ...binding, name: 'text' }
+        : binding,
+    )
+    links.push({ from, bindings, line, encodedLine: line })
   }
   return links
 }
@@ -37,7 +45,7 @@ export function extractLabLinks(sourceFile: SourceFile, names: ScopeAnalysis): M
 function resolveSpecifier(importer: string, specifier: string): string | null {
   const supportFile = resolveSupportImport(importer, specifier)
   if (supportFile !== null) return supportFile
-  if (specifier === `./${labSettingsFile}`) return labSettingsFile
+  if ([`./${labSettingsFile}`, settingsTextSpecifier].includes(specifier)) return labSettingsFile
   if (importer !== 'lab.ts' && /^\.\/lab(\.[jt]s)?$/.test(specifier)) return 'lab.ts'
   if (importer !== 'exercises.ts' && importer !== 'views.ts') return null
   if (/^\.\/checks(\.[jt]s)?$/.test(specifier)) return 'checks.ts'

@@ -525,3 +525,9 @@ declare module '*.patch' {
   const edits: readonly import('orrery').Edit[]
   export default edits
 }
+
+/** The text of the lab's `settings.json`, in which numbers keep all their digits. */
+declare module '*/settings.json?raw' {
+  const text: string
+  export default text
+}

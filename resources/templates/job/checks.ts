@@ -6,12 +6,27 @@ const expected = settings.effectsPerRun
 /** A history would find a single digit in the values of other runs too. */
 const toSubject = (id: string): string => (/^\d$/.test(id) ? `run ${id}` : id)
 
+/**
+ * Returns the columns of each row by position, as text. A row as an object would lose a column whose
+ * name occurs twice.
+ */
+function readRows(run: Run, query: string): (string | null)[][] {
+  // An error then quotes the query as it was written.
+  run.query('job', query)
+  const rows = run.query<{ columns: (string | null)[] }>(
+    'job',
+    `select array(select value from json_each_text(to_json(result.*))) as columns
+     from (${query.replace(/;[\s;]*(--[^'\n]*\s*)?$/, '')}\n) as result`,
+  )
+  return rows.map(({ columns }) => columns)
+}
+
 /** Returns the rows of the query, and the runs that have succeeded with their own rows. */
 function readEffects(run: Run) {
-  const rows = run.query('job', settings.effectsQuery).map((row) => Object.values(row))
+  const rows = readRows(run, settings.effectsQuery)
   const succeeded = run.requests().filter(({ failed }) => !failed)
   const runs = succeeded.map(({ result: { id } }) => {
-    return { id: id as string, effects: rows.filter(([first]) => String(first) === id) }
+    return { id: id as string, effects: rows.filter(([first]) => first === id) }
   })
   return { rows, runs }
 }
@@ -30,14 +45,14 @@ function findRepeatedWrite(run: Run, id: string): number[] {
 function findRepeatedEffects(run: Run): Witness[] {
   return readEffects(run).runs.flatMap(({ id, effects }) => {
     // Rows that consist of the ID are all equal.
-    const texts = effects.filter(({ length }) => length > 1).map((row) => row.join(', '))
-    const repeated = texts.find((text, index) => texts.indexOf(text) < index)
+    const texts = effects.filter(({ length }) => length > 1).map((row) => JSON.stringify(row))
+    const repeated = effects[texts.findIndex((text, index) => texts.indexOf(text) < index)]
     if (repeated === undefined && effects.length <= expected) return []
     const advice = texts.length > 0 ? ', which all differ. ' : '. '
     const detail =
       repeated === undefined
         ? `${advice}If that is correct, change effectsPerRun in settings.json`
-        : `, and (${repeated}) occurs more than once`
+        : `, and (${repeated.join(', ')}) occurs more than once`
     const because = `the run ${id} has ${effects.length} effects instead of ${expected}${detail}`
     return { subject: toSubject(id), because, related: findRepeatedWrite(run, id) }
   })

@@ -1,14 +1,24 @@
 import { constant, lab, scenario } from 'orrery'
 import settings from './settings.json'
+import settingsText from './settings.json?raw'
+
+const isHeader = ([name, value]: [string, unknown]): boolean =>
+  /^[\w!#$%&'*+.^`|~-]+$/.test(name) && typeof value !== 'object' && /^[ -~]*$/.test(String(value))
 
 const requirements: Record<string, [description: string, isValid: (value: unknown) => boolean]> = {
   route: [
     'a method and a path, such as "POST /run"',
     (it) => /^(POST|PUT) \/\S*$/.test(String(it)),
   ],
-  id: ['text with {uuid} or {number}', (it) => /\{(uuid|number)\}/.test(String(it))],
+  id: [
+    'text with {uuid} or {number}',
+    (it) => typeof it === 'string' && /\{(uuid|number)\}/.test(it),
+  ],
   payload: ['JSON', (it) => it !== undefined],
-  headers: ['an object', (it) => it?.constructor === Object],
+  headers: [
+    'an object whose values are numbers or ASCII text',
+    (it) => it?.constructor === Object && Object.entries(it).every(isHeader),
+  ],
   effectsQuery: ['a SQL query', (it) => typeof it === 'string'],
   effectsPerRun: ['a positive whole number', (it) => Number.isInteger(it) && Number(it) > 0],
 }
@@ -18,12 +28,68 @@ for (const name of Object.keys({ ...settings, ...requirements })) {
   if (!isValid(Reflect.get(settings, name)))
     throw new Error(`"${name}" in settings.json must be ${description}.`)
 }
-if (!JSON.stringify([settings.route, settings.payload, settings.headers]).includes('{id}'))
+
+const placeholders: Record<string, string[]> = {
+  id: ['uuid', 'number'],
+  route: ['id'],
+  payload: ['id'],
+  headers: ['id'],
+}
+
+/** Returns the JSON of a setting without spaces. `JSON.parse` would round numbers and sort keys. */
+function readAsWritten(name: string): string {
+  const tokens = settingsText.match(/"(?:[^"\\]|\\.)*"|[{}[\]:,]|[^\s"{}[\]:,]+/g)!
+  const members: string[][] = [[]]
+  let depth = 0
+  for (const token of tokens.slice(1, -1)) {
+    if (token === '{' || token === '[') depth++
+    if (token === '}' || token === ']') depth--
+    if (token === ',' && depth === 0) members.push([])
+    else members.at(-1)!.push(token)
+  }
+  const [, , ...value] = members.findLast(([key]) => JSON.parse(key!) === name)!
+  return value.join('')
+}
+
+/** Two words differ by one typing mistake if they have one of these in common. */
+const listShortenings = (word: string): string[] => [
+  word,
+  ...[...word].map((_, index) => word.slice(0, index) + word.slice(index + 1)),
+]
+
+/** A payload can contain text such as `Dear {name}`, but not what looks like a placeholder. */
+function resemblesPlaceholder(word: string, isWholeString: boolean): boolean {
+  const text = word.toLowerCase()
+  return Object.values(placeholders)
+    .flat()
+    .some(
+      (name) =>
+        (isWholeString && (text.startsWith(name) || text.endsWith(name))) ||
+        listShortenings(name).some((it) => listShortenings(text).includes(it)),
+    )
+}
+
+for (const [name, allowed] of Object.entries(placeholders)) {
+  const json = readAsWritten(name)
+  for (const { 0: text, 1: word, index } of json.matchAll(/\{?\{ *([\w-]+) *\}\}?/g)) {
+    const isWholeString = json.startsWith(`"${text}"`, index - 1)
+    const isValid = allowed.some((it) => text.startsWith(`{${it}}`))
+    if (isValid || (name === 'payload' && !resemblesPlaceholder(word!, isWholeString))) continue
+    const choices = allowed.map((it) => `{${it}}`).join(', ')
+    throw new Error(
+      `"${name}" in settings.json has the unknown placeholder ${text}. It can contain ${choices}. To send a brace as text, write \\u007b.`,
+    )
+  }
+}
+if (!['route', 'payload', 'headers'].some((name) => readAsWritten(name).includes('{id}')))
   throw new Error('The route, the payload, or a header in settings.json must contain {id}.')
+
+/** Each variable is JSON, in which the scheduler fills the placeholders. */
+const env = Object.fromEntries(Object.keys(placeholders).map((name) => [name, readAsWritten(name)]))
 
 export default lab({
   services: {
-    scheduler: { env: { SETTINGS: JSON.stringify(settings) } },
+    scheduler: { env },
     // The job has no file, because --service runs your program in its place.
     job: { database: true, replicas: 2, restartAfterMs: 300 },
   },

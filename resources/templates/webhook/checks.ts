@@ -8,8 +8,23 @@ function listAcknowledged(run: Run): { id: string; version: number; account: num
   return announced.map(({ payload, result }) => ({ ...payload, ...result }))
 }
 
+/**
+ * Returns the columns of each row by position, as text. A row as an object would lose a column whose
+ * name occurs twice.
+ */
+function readRows(run: Run, query: string): (string | null)[][] {
+  // An error then quotes the query as it was written.
+  run.query('receiver', query)
+  const rows = run.query<{ columns: (string | null)[] }>(
+    'receiver',
+    `select array(select value from json_each_text(to_json(result.*))) as columns
+     from (${query.replace(/;[\s;]*(--[^'\n]*\s*)?$/, '')}\n) as result`,
+  )
+  return rows.map(({ columns }) => columns)
+}
+
 const readFirstColumn = (run: Run, query: string): string[] =>
-  run.query('receiver', query).map((row) => String(Object.values(row)[0]))
+  readRows(run, query).map(([first]) => String(first))
 
 /** The first statements with an ID usually show which attempts have read the same state. */
 const listFirstStatements = (run: Run, id: string): number[] =>

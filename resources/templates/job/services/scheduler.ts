@@ -1,22 +1,39 @@
 /** Triggers each run on both instances, as cron does on two machines, and retries a failure. */
 import { handle, random, sleep } from 'orrery'
 
-const settings = JSON.parse(process.env.SETTINGS!)
 const timeoutMs = 2_000
 const retryDelayMs = 300
 const maxAttempts = 20
 
-/** Returns null for a success, and otherwise what went wrong. The instances take turns. */
-async function send(id: string): Promise<string | null> {
-  const fill = (text: string): string => text.replaceAll('{id}', () => id)
-  const body = JSON.stringify(settings.payload, (_, value) => {
-    if (value === '{id}' && settings.id === '{number}') return Number(id)
-    return typeof value === 'string' ? fill(value) : value
+type Values = Record<string, string | number>
+
+/**
+ * Returns the JSON of a setting with its placeholders filled, and all else as it was written. A
+ * value that consists of one placeholder keeps the type of that placeholder.
+ */
+const fillJson = (setting: string, values: Values): string =>
+  process.env[setting]!.replace(/"((?:[^"\\]|\\.)*)"(:?)/g, (_, text: string, colon: string) => {
+    const whole = Object.keys(values).find((name) => text === `{${name}}`)
+    if (whole !== undefined && colon === '') return JSON.stringify(values[whole])
+    const filled = text.replace(/\{(\w+)\}/g, (placeholder, name: string) =>
+      Object.hasOwn(values, name) ? JSON.stringify(String(values[name])).slice(1, -1) : placeholder,
+    )
+    return `"${filled}"${colon}`
   })
+
+/** Returns the value of a setting, in which each number is the text that was written. */
+const fill = (setting: string, values: Values) =>
+  JSON.parse(fillJson(setting, values), (_, value, context?: { source: string }) =>
+    typeof value === 'number' ? context!.source : value,
+  )
+
+/** Returns null for a success, and otherwise what went wrong. The instances take turns. */
+async function send(id: string | number): Promise<string | null> {
+  const body = fillJson('payload', { id })
   const headers = new Headers({ 'content-type': 'application/json' })
-  for (const [name, value] of Object.entries(settings.headers))
-    headers.set(name, fill(String(value)))
-  const [method, path] = fill(settings.route).split(' ')
+  for (const [name, value] of Object.entries(fill('headers', { id })))
+    headers.set(name, String(value))
+  const [method, path] = fill('route', { id }).split(' ')
   try {
     const signal = AbortSignal.timeout(timeoutMs)
     const options = { method, headers, body, signal, redirect: 'manual' } as const
@@ -28,12 +45,14 @@ async function send(id: string): Promise<string | null> {
   }
 }
 
-async function trigger(id: string): Promise<void> {
+async function trigger(id: string | number): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     const problem = await send(id)
     if (problem === null) return
     if (attempt === maxAttempts)
-      throw new Error(`${id} was triggered ${attempt} times, and ${settings.route} got ${problem}`)
+      throw new Error(
+        `${id} was triggered ${attempt} times, and ${fill('route', {})} got ${problem}`,
+      )
     await sleep(retryDelayMs)
   }
 }
@@ -42,7 +61,7 @@ async function trigger(id: string): Promise<void> {
 let previousRun: Promise<unknown> | undefined
 
 handle('tick', async ({ number }: { number: number }) => {
-  const id = settings.id.replace('{uuid}', crypto.randomUUID()).replace('{number}', number)
+  const id: string | number = JSON.parse(fillJson('id', { uuid: crypto.randomUUID(), number }))
   // The clocks of two machines agree only approximately.
   const skewMs = number % 2 === 0 ? 0 : random.integer(1, 60)
   previousRun =
@@ -50,5 +69,5 @@ handle('tick', async ({ number }: { number: number }) => {
       ?.then(() => sleep(300))
       .then(() => Promise.all([trigger(id), sleep(skewMs).then(() => trigger(id))])) ?? trigger(id)
   await previousRun
-  return { id }
+  return { id: String(id) }
 })

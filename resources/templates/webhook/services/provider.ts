@@ -2,32 +2,43 @@
 import { createHmac } from 'node:crypto'
 import { handle, random, sleep } from 'orrery'
 
-const settings = JSON.parse(process.env.SETTINGS!)
+const secret: string = JSON.parse(process.env.secret!)
 const timeoutMs = 2_000
 const retryDelayMs = 300
 const maxAttempts = 20
 
 type Values = Record<string, string | number>
 
-const fill = (text: string, values: Values): string =>
-  text.replace(/\{(\w+)\}/g, (placeholder, name) => String(values[name] ?? placeholder))
+/**
+ * Returns the JSON of a setting with its placeholders filled, and all else as it was written. A
+ * value that consists of one placeholder keeps the type of that placeholder.
+ */
+const fillJson = (setting: string, values: Values): string =>
+  process.env[setting]!.replace(/"((?:[^"\\]|\\.)*)"(:?)/g, (_, text: string, colon: string) => {
+    const whole = Object.keys(values).find((name) => text === `{${name}}`)
+    if (whole !== undefined && colon === '') return JSON.stringify(values[whole])
+    const filled = text.replace(/\{(\w+)\}/g, (placeholder, name: string) =>
+      Object.hasOwn(values, name) ? JSON.stringify(String(values[name])).slice(1, -1) : placeholder,
+    )
+    return `"${filled}"${colon}`
+  })
 
-/** A string that consists of one placeholder keeps the type of its value. */
-function fillValue(value: unknown, values: Values): unknown {
-  if (typeof value !== 'string') return value
-  return values[/^\{(\w+)\}$/.exec(value)?.[1] ?? ''] ?? fill(value, values)
-}
+/** Returns the value of a setting, in which each number is the text that was written. */
+const fill = (setting: string, values: Values) =>
+  JSON.parse(fillJson(setting, values), (_, value, context?: { source: string }) =>
+    typeof value === 'number' ? context!.source : value,
+  )
 
 /** Returns null if the receiver acknowledges the delivery, and otherwise what went wrong. */
 async function send(event: Values): Promise<string | null> {
   const values: Values = { ...event, timestamp: Math.floor(Date.now() / 1000) }
-  const body = JSON.stringify(settings.payload, (_, value) => fillValue(value, values))
-  const signedText = fill(settings.signedText, { ...values, body })
-  values.signature = createHmac('sha256', settings.secret).update(signedText).digest('hex')
+  const body = fillJson('payload', values)
+  const signedText = fill('signedText', { ...values, body })
+  values.signature = createHmac('sha256', secret).update(signedText).digest('hex')
   const headers = new Headers({ 'content-type': 'application/json' })
-  for (const [name, value] of Object.entries(settings.headers))
-    headers.set(name, fill(String(value), values))
-  const [method, path] = fill(settings.route, values).split(' ')
+  for (const [name, value] of Object.entries(fill('headers', values)))
+    headers.set(name, String(value))
+  const [method, path] = fill('route', values).split(' ')
   try {
     const signal = AbortSignal.timeout(timeoutMs)
     const options = { method, headers, body, signal, redirect: 'manual' } as const
@@ -44,7 +55,9 @@ async function deliver(event: Values): Promise<void> {
     const problem = await send(event)
     if (problem === null) return
     if (attempt === maxAttempts)
-      throw new Error(`${event.id} was sent ${attempt} times, and ${settings.route} got ${problem}`)
+      throw new Error(
+        `${event.id} was sent ${attempt} times, and ${fill('route', {})} got ${problem}`,
+      )
     await sleep(retryDelayMs)
   }
 }
@@ -65,8 +78,8 @@ let firstDelivery: Promise<void> | undefined
 handle('announce', async ({ version, account }: { version: number; account: number }) => {
   // A history finds an event by its ID, and a short number also occurs as a version or an account.
   const number = 48_210_000 + version
-  const id = fill(settings.id, { uuid: crypto.randomUUID(), number })
-  const event = { id: settings.id === '{number}' ? number : id, version, account }
+  const id: string | number = JSON.parse(fillJson('id', { uuid: crypto.randomUUID(), number }))
+  const event = { id, version, account }
   if (firstDelivery === undefined) {
     firstDelivery = deliver(event)
     await firstDelivery
@@ -75,5 +88,5 @@ handle('announce', async ({ version, account }: { version: number; account: numb
     await sleep(300)
     await deliverWithFaults(event)
   }
-  return { id }
+  return { id: String(id) }
 })
