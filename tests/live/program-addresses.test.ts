@@ -1,4 +1,4 @@
-/** A program reaches no server that the shell or a `.env` file names, unless the user asks for it. */
+/** A program reaches no server that the shell or a `.env` file names, except with `--env`. */
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'

@@ -7,8 +7,8 @@ const expected = settings.effectsPerRun
 const toSubject = (id: string): string => (/^\d$/.test(id) ? `run ${id}` : id)
 
 /**
- * Returns the columns of each row by position, as text. A row as an object would lose a column whose
- * name occurs twice.
+ * Returns the columns of each row by position, as text. A row as an object would lose a column
+ * whose name occurs twice.
  */
 function readRows(run: Run, query: string): (string | null)[][] {
   // An error then quotes the query as it was written.

@@ -9,8 +9,8 @@ function listAcknowledged(run: Run): { id: string; version: number; account: num
 }
 
 /**
- * Returns the columns of each row by position, as text. A row as an object would lose a column whose
- * name occurs twice.
+ * Returns the columns of each row by position, as text. A row as an object would lose a column
+ * whose name occurs twice.
  */
 function readRows(run: Run, query: string): (string | null)[][] {
   // An error then quotes the query as it was written.

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { loopbackHost } from './address-values.ts'
 import { answerAnyClient } from './answer-any-client.ts'
 
-/** The traps of one run. All processes get the same ports, because they can store or compare them. */
+/** The traps of one run. All processes get the same ports, because they may compare them. */
 export class AddressTraps {
   /** The variables through which a connection has arrived. */
   readonly reached = new Set<string>()

@@ -1,5 +1,5 @@
 /**
- * Points every variable that names a server at the run's own server of that kind, or else at a trap.
+ * Points every variable that names a server at the run's server of that kind, or else at a trap.
  *
  *   DB_HOST=db.example.com  DB_USER=shop  MAILER_URL=https://mail.example.com/send  HTTP_PORT=8080
  *
@@ -139,7 +139,7 @@ class Redirector implements Redirection {
       if (!this.variables.has(name)) this.variables.set(name, value)
   }
 
-  /** A name such as `DB_HOST` suggests PostgreSQL, unless the port or `DB_DRIVER` says otherwise. */
+  /** `DB_HOST` suggests PostgreSQL, unless the port or `DB_DRIVER` says otherwise. */
   #findProduct(name: string, prefix = '', port?: string): Product | undefined {
     const named = findProductByPort(port) ?? findProductByName(name)
     if (named?.kind !== 'postgres') return named
@@ -255,7 +255,7 @@ class Redirector implements Redirection {
   }
 }
 
-/** `chosen` are the names whose values the user has supplied on purpose. The caller restores them. */
+/** `chosen` are the names whose values the user has supplied. The caller restores them. */
 export async function redirectAddresses(
   original: ReadonlyMap<string, string>,
   chosen: ReadonlySet<string>,

@@ -4,7 +4,7 @@ import type { ServerKind } from './variable-names.ts'
 type Servers = Readonly<Partial<Record<ServerKind, URL>>>
 type Settings = Record<string, string>
 
-/** The login is often under another prefix than the address, as with `DB_HOST` and `POSTGRES_USER`. */
+/** The login can have another prefix than the address, as with `DB_HOST` and `POSTGRES_USER`. */
 const usualPrefixes: Readonly<Record<ServerKind, readonly string[]>> = {
   postgres: ['DB_', 'DATABASE_', 'POSTGRES_', 'POSTGRESQL_', 'PG_'],
   redis: ['REDIS_'],
@@ -35,8 +35,8 @@ function listOptions(kind: ServerKind, { password, pathname }: URL): Settings {
 }
 
 /**
- * `prefixes` are those of the variables that now lead to a server of the run. A foreign prefix leads
- * to another server, so its login stays.
+ * `prefixes` are those of the variables that now lead to a server of the run. A foreign prefix
+ * leads to another server, so its login stays.
  */
 export function listCredentialVariables(
   names: readonly string[],
