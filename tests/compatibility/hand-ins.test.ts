@@ -21,4 +21,5 @@ test('each file passes, or is ungraded with the version to use', { timeout: 600_
   expect(grades).toContainEqual(expect.stringMatching(/^3ea13a43 ungraded .*earlier than 0\.6\.0/))
   expect(grades).toContainEqual(expect.stringMatching(/^374ebc343 ungraded .*Orrery 0\.7\.0/))
   expect(grades).toContain('d54be2ef9 passed ')
+  expect(grades).toContain('98abd0a53 passed ')
 })

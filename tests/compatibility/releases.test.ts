@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { parseProgramResultFile } from '../../app/content/starters/program-result-file.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { handInSchema } from '../../app/model/protocol/hand-in-schema.ts'
 import {
@@ -86,6 +87,15 @@ describe.each(releaseCommits)('release %s', (commit) => {
       }
     })
 
+  if (samples.has('program-result.json'))
+    test('reads the result of an outside program, with its replay', async () => {
+      const text = samples.read('program-result.json')
+      const result = parseProgramResultFile(text)
+      expect(result?.report).toEqual(JSON.parse(text).report)
+      const { replay } = await openDataFolder({}).client.readReplay({ text: result!.replay! })
+      await expectSameReplay(replay, result!.replay!)
+    })
+
   test('shows every file of its export', async () => {
     // The first release could not export, so the current version exports its folder.
     const bytes = samples.has('export.json')
@@ -93,7 +103,7 @@ describe.each(releaseCommits)('release %s', (commit) => {
       : await openDataFolder(stored).exportData()
     const exported: DataFiles = JSON.parse(Buffer.from(bytes).toString()).files
     // An export omits the last result of a design, and that of 57951d8 also omits removed labs.
-    const expected = omitFiles(omitFiles(stored, localFiles), /\/result\.json$/)
+    const expected = omitFiles(omitFiles(stored, localFiles), /\/(code-)?result\.json$/)
     const names = Object.keys(commit === '57951d8' ? omitFiles(expected, /^bin\//) : expected)
     expect(Object.keys(exported).sort()).toEqual(names.sort())
 

@@ -21,6 +21,7 @@ const sampleFolders = {
   '03c592178': '03c592178',
   d54be2ef9: 'd54be2ef9',
   '2c780dbf5': '2c780dbf5',
+  '98abd0a53': '98abd0a53',
 }
 /** Opening a lab or repeating a run rewrites these files. */
 const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
