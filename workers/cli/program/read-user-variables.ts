@@ -6,19 +6,19 @@ import { type EnvFile, readEnvFiles } from '../../live/program/read-env-files.ts
 import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
 import { UsageError } from '../args/usage-error.ts'
 
-function readFiles(folder: string): EnvFile[] {
+function readFiles(folder: string, command: string): EnvFile[] {
   try {
-    return readEnvFiles(folder)
+    return readEnvFiles(folder, command)
   } catch (error) {
     throw new UsageError(
-      `Orrery cannot tell which servers the program would use: ${(error as Error).message}. Make it an ordinary file that you can read, or move it out of this folder.`,
+      `Orrery cannot tell which servers the program would use: ${(error as Error).message}. Make it an ordinary file that you can read, or rename it.`,
     )
   }
 }
 
 /** Throws a {@link UsageError} if a file can lead the program to a server of the user. */
 export function readUserVariables({ folder, command, env = {} }: OutsideProgram): UserVariables {
-  const files = readFiles(folder)
+  const files = readFiles(folder, command)
   const addresses = files.flatMap(({ name: file, variables }) =>
     Object.entries(variables)
       .filter(([name, value]) => env[name] !== value && namesAddress(name, value))

@@ -190,6 +190,7 @@ test('keeps what build tools need, and what is no address', async () => {
     ALLOWED_HOSTS=localhost,example.com | CORS_ORIGIN=https://example.com | FROM_ADDRESS=a@example.com
     IMAGE=postgres:1700 | RUNTIME=node:26 | AT=12:30 | APP_VERSION=1.2.3.4 | WEB_SERVER=puma
     BUCKET=s3://a/b | CACHE=sqlite:///a.db | SUPPORT=2000 | SERVER_TIMEOUT=30 | API_ENDPOINT=/v1
+    EMAIL_DOMAIN=example.com | API_PASS=abc:1234
     CONFIG=settings.yaml | SUBNET=10.0.0.0/8 | SENTRY_DSN= | OTEL_RESOURCE_ATTRIBUTES=host=a,env=b`)
   const { variables, traps } = await create({ shell: kept })
   expect(variables).toMatchObject({ ...kept })

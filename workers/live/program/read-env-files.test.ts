@@ -19,6 +19,17 @@ test('reads the files that loaders read, but no example', () => {
   expect(readEnvFiles(folder)).toEqual(loaded.map((name) => ({ name, variables: { A: '1' } })))
 })
 
+test("reads a file that the command names, and the parent's if the folder has none", () => {
+  const parent = createFolder({ '.env': 'A=1', 'test.env': 'A=2', 'other.env': 'A=3' })
+  const folder = path.join(parent, 'service')
+  mkdirSync(folder)
+  const listNames = () =>
+    readEnvFiles(folder, 'node --env-file=../test.env .').map(({ name }) => path.basename(name))
+  expect(listNames()).toEqual(['.env', 'test.env'])
+  mkdirSync(path.join(folder, '.env'))
+  expect(listNames()).toEqual(['test.env'])
+})
+
 test('ignores a folder and a broken link', () => {
   const folder = createFolder({})
   mkdirSync(path.join(folder, '.env'))

@@ -1,11 +1,11 @@
 /** Reads the files from which a dotenv loader can fill the environment of a program. */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { parseEnv } from 'node:util'
 import { decodeDamagedText } from '../../../app/analysis/formats/decode-text.ts'
 
 export interface EnvFile {
-  /** The name in its folder, such as `.env.local`. */
+  /** The path from the program's folder, such as `.env.local`. */
   readonly name: string
   /** References such as `${HOST}` are not expanded. */
   readonly variables: Readonly<Record<string, string>>
@@ -41,9 +41,22 @@ function readEnvFile(folder: string, name: string): EnvFile[] {
   ]
 }
 
-/** Returns the files in the order of their names. Throws if one cannot be read. */
-export const readEnvFiles = (folder: string): EnvFile[] =>
-  readdirSync(folder)
-    .filter((name) => envFilePattern.test(name) && !ignoredPattern.test(name))
-    .sort()
-    .flatMap((name) => readEnvFile(folder, name))
+/** Loaders such as python-dotenv search the parent folders if a folder has no `.env`. */
+function findNearestFile(folder: string): string[] {
+  const file = path.join(folder, '.env')
+  if (existsSync(file)) return [file]
+  return path.dirname(folder) === folder ? [] : findNearestFile(path.dirname(folder))
+}
+
+/**
+ * Returns the files of the folder, and those that the program's command names, in the order of
+ * their names. Throws if one cannot be read.
+ */
+export function readEnvFiles(folder: string, command = ''): EnvFile[] {
+  const root = path.resolve(folder)
+  const names = [...readdirSync(root), ...command.split(/[\s"'=;&|]+/), ...findNearestFile(root)]
+    .filter((name) => envFilePattern.test(path.basename(name)))
+    .filter((name) => !ignoredPattern.test(path.basename(name)))
+    .map((name) => path.relative(root, path.resolve(root, name)))
+  return [...new Set(names)].sort().flatMap((name) => readEnvFile(root, name))
+}

@@ -66,13 +66,15 @@ const toolPattern =
 export const isToolVariable = (name: string): boolean => toolPattern.test(name)
 
 /** A program compares these values with what it receives, and does not connect to them. */
-const comparedPattern = matchWords('CORS|ALLOWED|TRUSTED|ALLOWLIST|WHITELIST|AUDIENCE|COOKIE')
+const comparedPattern = matchWords(
+  'CORS|ALLOWED|TRUSTED|ALLOWLIST|WHITELIST|AUDIENCE|COOKIE|E?MAIL_DOMAINS?',
+)
 
 export const isComparedVariable = (name: string): boolean => comparedPattern.test(name)
 
 /** Values such as `postgres:1700` or `10.0.0.1` are no addresses under these names. */
 export const isOpaqueVariable = (name: string): boolean =>
-  /(^|_)(IMAGE|VERSION|TAG|SECRET|PASSWORD|TOKEN|KEY|AUTH|CREDENTIALS|OPTS|OPTIONS|ARGS|FLAGS)$/i.test(
+  /(^|_)(IMAGE|VERSION|TAG|SECRET|PASS(WORD)?|SALT|TOKEN|KEY|AUTH|CREDENTIALS|OPTS|OPTIONS|ARGS|FLAGS)$/i.test(
     name,
   )
 
