@@ -1,9 +1,6 @@
 /** Handles the inputs that the learner sends into a run. */
-import {
-  CredentialReplacer,
-  listStrings,
-  occursIn,
-} from '../../app/analysis/inputs/credential-replacer.ts'
+import { CredentialReplacer, listStrings } from '../../app/analysis/inputs/credential-replacer.ts'
+import { occursIn } from '../../app/analysis/inputs/value-forms.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { inputMethods } from '../../app/contract/inputs.ts'
 import type { LabService } from '../labs/lab-service.ts'

@@ -9,8 +9,10 @@ import {
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
 import { createOwnChallenge, parseReplayModel } from '../../app/design/model/own-challenge.ts'
+import { labSettingsFile } from '../../app/model/lab/lab-files.ts'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
+import { CredentialLog } from '../live/credential-log.ts'
 import { readChallenges } from '../read-challenges.ts'
 import { loadReplayLab } from './load-lab.ts'
 import type { CliCommandContext } from './resolve-run-arguments.ts'
@@ -34,10 +36,16 @@ export function planReplay(
   if (labArgument === undefined && hasEmbeddedLab(replay)) return planEmbeddedReplay(replay)
   const design = labArgument === undefined ? planDesignReplay(context, replay) : null
   if (design !== null) return design
-  const lab = loadReplayLab(context, replay.lab, labArgument)
+  const lab = applyPlaceholders(replay, loadReplayLab(context, replay.lab, labArgument))
   const spec = replayToRunSpec(replay, lab)
   if (typeof spec === 'string') return spec
   return { lab, spec, isEmbedded: false, knownCode: Object.values(lab.files) }
+}
+
+/** The recording has placeholders for the secrets of `settings.json`, so its run needs them too. */
+function applyPlaceholders({ files }: Replay, lab: LabFiles): LabFiles {
+  if (!files?.[labSettingsFile]?.includes('placeholder-')) return lab
+  return new CredentialLog({ lab }).replaceInLab({ lab }).lab
 }
 
 function planEmbeddedReplay(replay: Replay): ReplayPlan | string {

@@ -4,9 +4,9 @@ import {
   formatReplacementNotice,
   listCredentials,
   listStrings,
-  occursIn,
   readRunTexts,
 } from '../../app/analysis/inputs/credential-replacer.ts'
+import { occursIn } from '../../app/analysis/inputs/value-forms.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'

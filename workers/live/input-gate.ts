@@ -87,7 +87,7 @@ export class InputGate {
     onResponse?: (message: Message) => void,
     output?: Writable,
   ): Refusal | null {
-    const input = this.credentials.admit(received, this.program !== undefined)
+    const input = this.credentials.admit(received)
     const json = JSON.stringify(input)
     // Kafka's own limit on the size of a batch applies instead of that on an input.
     const maxCharacters = 'kafkaRequest' in input ? Number.POSITIVE_INFINITY : undefined

@@ -122,9 +122,8 @@ export class KafkaSession {
     return decodeKafkaResponse<Call['api']>(call, frame)
   }
 
-  /** Only valid batches enter the run, without compression and without outside credentials. */
+  /** Only valid batches enter the run, without compression. */
   async #produce(call: KafkaCall<'produce'>): Promise<Response> {
-    const { credentials, program } = this.#gate
     const accepted: typeof call.request.partitions = []
     const refused: KafkaResponse<'produce'>['partitions'] = []
     for (const { batch, ...target } of call.request.partitions) {
@@ -132,10 +131,7 @@ export class KafkaSession {
       if ('error' in decoded) {
         refused.push({ ...target, error: decoded.error, offset: -1, logStartOffset: -1 })
         if (decoded.notice !== undefined) this.#gate.notify(decoded.notice)
-      } else {
-        const records = decoded.records.map((it) => credentials.admitRecord(it, Boolean(program)))
-        accepted.push({ ...target, batch: encodeRecordBatch(0, { ...decoded, records }) })
-      }
+      } else accepted.push({ ...target, batch: encodeRecordBatch(0, decoded) })
     }
     const admitted = { ...call, request: { ...call.request, partitions: accepted } }
     if (call.request.acks === 0) {

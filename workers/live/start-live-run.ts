@@ -76,9 +76,11 @@ function listExampleSteps({ examples, databases, caches }: LiveSystem): LiveStep
 export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): LiveRun {
   const { settings, password } = options
   const { checks, views, routes } = settings
+  const knobs = { ...settings.knobs, ...options.spec.knobs }
+  const credentials = new CredentialLog({ ...options.spec, knobs }, { identify: options.identify })
   const spec = {
-    ...options.spec,
-    knobs: { ...settings.knobs, ...options.spec.knobs },
+    ...credentials.replaceInLab(options.spec),
+    knobs,
     withoutScenarioFaults: true,
   }
   const recording: LiveRecording = {
@@ -107,7 +109,6 @@ export function startLiveRun(supervisor: Supervisor, options: LiveRunOptions): L
     options.onActivity([
       { id: --lastNoticeId, atMs: recording.endMs, kind: 'notice', to: '', title, event: 0 },
     ])
-  const credentials = new CredentialLog(spec, options.identify)
   const gate = new InputGate(password, { send, stop, notify }, credentials)
   const listeners = new LiveListeners(gate, options)
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { CredentialReplacer, occursIn } from './credential-replacer.ts'
+import { CredentialReplacer } from './credential-replacer.ts'
 import type { SentTexts } from './map-credentials.ts'
+import { occursIn } from './value-forms.ts'
 
 const createReplacer = (...labTexts: string[]) =>
   new CredentialReplacer({ isOwn: (value) => occursIn(labTexts, value) })
@@ -13,6 +14,8 @@ const places: SentTexts[] = [
   { headers: { Authorization: 'Bearer S3CR', accept: '*/*' } },
   { headers: { 'X-Auth': 'S3CR', 'x-api-key': ['S3CR'] } },
   { headers: { cookie: 'sid=S3CR; empty=; other=S3CR' } },
+  { headers: { 'set-cookie': ['sid=S3CR; Path=/; HttpOnly'] } },
+  { body: '{"Authorization": ["Bearer S3CR"], "Accept": ["*/*"]}' },
   { headers: { referer: 'http://shop/?token=S3CR' } },
   { body: '{ "n": 1.0, "user": {"newPassword" : "S3CR"}, "hint": "password: " , "a": "b"}' },
   { body: JSON.stringify([{ inner: JSON.stringify({ client_secret: 'S3CR' }) }]) },

@@ -5,6 +5,7 @@
  * name `token`, and `xyz` under `authorization`. Everything else stays exactly as it was written.
  */
 import { joinRedisCommand, splitRedisCommand } from '../../model/protocol/user-inputs.ts'
+import { minDistinctiveLength } from './value-forms.ts'
 
 declare function atob(text: string): string
 declare function btoa(bytes: string): string
@@ -32,11 +33,13 @@ const credentialName = new RegExp(`(?:${nameEndings})\\]?$`, 'i')
 /** These names are too common in other places. */
 const credentialParameter = /^(?:key|sig)$/i
 
-/** A value of this length is unlikely to equal other text by chance. */
-export const minDistinctiveLength = 16
-
 const jsonString = String.raw`"(?:[^"\\]|\\.)*"`
-const jsonMember = new RegExp(`(${jsonString})(?:(\\s*:\\s*)(${jsonString}|\\d[\\d.eE+-]*))?`, 'g')
+/** Go and Java store the values of a header in such a list. */
+const jsonStrings = String.raw`\[\s*${jsonString}(?:\s*,\s*${jsonString}){0,15}\s*\]`
+const jsonMember = new RegExp(
+  String.raw`(${jsonString})(?:(\s*:\s*)(${jsonString}|${jsonStrings}|\d[\d.eE+-]*))?`,
+  'g',
+)
 const parameter = /(?<=^|[?&#])([\w.[\]-]{1,64})=([^&#\s"'\\]+)/g
 /** Matches `token = 'a'`, `"token": "a"`, and the `password 'a'` of SQL. */
 const assignment = new RegExp(
@@ -48,6 +51,7 @@ const assignment = new RegExp(
 const multipartField = /; name="([^"]{1,64})"\r?\n\r?\n([^\r\n]+)/g
 const urlPassword = /(?<=:\/\/[^\s/:@]{0,64}:)[^\s/@"']+(?=@)/g
 const bearerToken = new RegExp(`(?<=\\bBearer )[\\w.~+/=-]{${minDistinctiveLength},}`, 'g')
+const basicLogin = /(?<=\bBasic )[A-Za-z\d+/]{8,}=*/g
 /** A message of these protocols starts with its length, which a replacement would falsify. */
 const framedContentType = /grpc|proto|connect\+/i
 
@@ -59,6 +63,8 @@ function tryDecode<T>(decode: (text: string) => T, text: string): T | undefined 
     return undefined
   }
 }
+
+const isLogin = (encoded: string): boolean => /^[ -~]+:[ -~]*$/.test(tryDecode(atob, encoded) ?? '')
 
 /** The login stays valid, so that a password equals the one that was sent in a field. */
 function mapBasicLogin(name: string, encoded: string, map: MapCredential): string {
@@ -72,7 +78,8 @@ function mapBasicLogin(name: string, encoded: string, map: MapCredential): strin
 
 function mapValue(name: string, value: string, map: MapCredential): string {
   if (/cookie$/i.test(name))
-    return value.replace(/[^;]+/g, (pair) => {
+    // A response has only one cookie, which its attributes follow.
+    return value.replace(/^set-/i.test(name) ? /^[^;]+/ : /[^;]+/g, (pair) => {
       const start = pair.indexOf('=') + 1
       return start === pair.length ? pair : pair.slice(0, start) + map(name, pair.slice(start))
     })
@@ -82,7 +89,7 @@ function mapValue(name: string, value: string, map: MapCredential): string {
 }
 
 /** A fencing token is a number, and it is no secret. */
-const isCredential = (name: string, value: string): boolean =>
+export const isCredential = (name: string, value: string): boolean =>
   credentialName.test(name) && !(/token$/i.test(name) && /^\d{1,15}$/.test(value))
 
 export const mapField = (name: string, value: string, map: MapCredential): string =>
@@ -90,6 +97,8 @@ export const mapField = (name: string, value: string, map: MapCredential): strin
 
 function mapJson(text: string, map: MapCredential): string {
   const mapLiteral = (literal: string, name: string): string => {
+    if (literal.startsWith('['))
+      return literal.replace(new RegExp(jsonString, 'g'), (item) => mapLiteral(item, name))
     const value = literal.startsWith('"') ? JSON.parse(literal) : literal
     const mapped = mapField(name, value, map)
     return mapped === value ? literal : JSON.stringify(mapped)
@@ -121,6 +130,9 @@ export function mapTextCredentials(text: string, map: MapCredential): string {
     )
     .replace(urlPassword, (value) => map('password', value))
     .replace(bearerToken, (value) => map('authorization', value))
+    .replace(basicLogin, (encoded) =>
+      isLogin(encoded) ? mapBasicLogin('authorization', encoded, map) : encoded,
+    )
 }
 
 function mapRedisCommand(command: string, map: MapCredential): string {

@@ -177,4 +177,6 @@ export interface LiveResult {
   /** The reason why work may have been in progress at the end, as a clause. */
   readonly unfinished?: string
   readonly program?: ProgramResult
+  /** The hashes of what the clients have received. Present only if the recording has none. */
+  readonly answers?: readonly number[]
 }

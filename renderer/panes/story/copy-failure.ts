@@ -1,5 +1,6 @@
 /** Copies a failure as Markdown. It loads on demand, because it needs the diff library. */
-import { CredentialReplacer, occursIn } from '../../../app/analysis/inputs/credential-replacer.ts'
+import { CredentialReplacer } from '../../../app/analysis/inputs/credential-replacer.ts'
+import { occursIn } from '../../../app/analysis/inputs/value-forms.ts'
 import {
   type FailureReport,
   formatFailureMarkdown,

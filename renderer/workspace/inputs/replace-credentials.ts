@@ -1,9 +1,9 @@
 import {
   listCredentials,
   listStrings,
-  occursIn,
   readRunTexts,
 } from '../../../app/analysis/inputs/credential-replacer.ts'
+import { occursIn } from '../../../app/analysis/inputs/value-forms.ts'
 import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'

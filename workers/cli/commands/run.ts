@@ -78,7 +78,9 @@ export async function executeRunCommand(
   if (isTextOutput) await terminal.print(formatRunTitle(terminal, prepared.title, planned))
   const wantsTrace = isTextOutput || (save ?? report) !== undefined
   const show = (part: TraceReader): void => watcher?.show(part)
-  const program = request.service && (await runWithProgram(context, planned, request.service, show))
+  const onTrace = watcher === null ? undefined : show
+  const program =
+    request.service && (await runWithProgram(context, planned, request.service, onTrace))
   const { trace, done } = program ?? (await runWithProgress(context, planned, wantsTrace, show))
   const spec = program?.spec ?? planned
   if (watcher !== null) await watcher.finish()
@@ -124,7 +126,7 @@ export async function executeRunCommand(
     else for (const line of lines) terminal.printError(line)
   }
   if (save !== undefined) {
-    const line = await saveReplayFile(context, save, { spec, trace, done })
+    const line = await saveReplayFile(context, save, program ?? { spec, trace, done })
     if (isTextOutput) await terminal.print(line)
     else terminal.printError(line)
   }

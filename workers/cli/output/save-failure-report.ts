@@ -6,10 +6,11 @@ import type { Story } from '../../../app/model/protocol/story-types.ts'
 import { collectPrintedOutput } from '../../../app/model/trace/printed-output.ts'
 import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
+import { redactSettings } from '../../live/redaction/run-redactor.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import type { FinishedCliRun } from './save-replay.ts'
 import { tellCheckStory } from './story-report.ts'
-import { writeFileFromChunks } from './write-file.ts'
+import { privateFileMode, writeFileFromChunks } from './write-file.ts'
 
 export interface FailedCliRun extends FinishedCliRun {
   readonly title: string
@@ -22,18 +23,17 @@ const maxOutputLines = 40
 
 export function describeCheckFailure(
   title: string,
-  run: FinishedCliRun,
-  check: CheckResult | undefined,
+  original: FinishedCliRun,
+  failed: CheckResult | undefined,
 ): FailedCliRun | undefined {
-  if (check === undefined) return undefined
+  if (failed === undefined) return undefined
+  const run = redactSettings(original)
+  const check = run.done.result.checks.find(({ id }) => id === failed.id) ?? failed
   const findings = [`Not met: ${toSentence(check.name)}`, `Observed: ${check.witness?.because}`]
   return { ...run, title, findings, story: tellCheckStory(run.spec, run, check) }
 }
 
-/**
- * Returns a status message. The command and the output of an outside program are not in the trace,
- * so the report cannot reveal their secrets.
- */
+/** Returns a status message. The trace has neither the command nor the output of a program. */
 export async function saveFailureReport(
   file: string,
   failure: FailedCliRun | undefined,
@@ -55,6 +55,6 @@ export async function saveFailureReport(
     story,
     output,
   })
-  const hasReplaced = await writeFileFromChunks(file, [removeTerminalCodes(text)])
+  const hasReplaced = await writeFileFromChunks(file, [removeTerminalCodes(text)], privateFileMode)
   return `report       ${file}${hasReplaced ? ' (replaced the existing file)' : ''}`
 }

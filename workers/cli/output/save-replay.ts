@@ -7,20 +7,17 @@ import {
   writeReplay,
 } from '../../../app/analysis/replay/write-replay.ts'
 import { parseNote } from '../../../app/model/lab/parse-note.ts'
-import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
-import type { TraceReader } from '../../../app/model/trace/reader.ts'
+import type { LabFiles, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { version as appVersion } from '../../../package.json' with { type: 'json' }
+import { repeatWithPlaceholders } from '../../live/redaction/repeat-with-placeholders.ts'
+import { type FinishedRun, redactSettings } from '../../live/redaction/run-redactor.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 import { formatReplayCommand } from './run-report.ts'
 import { privateFileMode, writeFileFromChunks } from './write-file.ts'
 
-export interface FinishedCliRun {
-  readonly spec: RunSpec
-  readonly trace: TraceReader
-  readonly done: RunDoneReport
-}
+export type FinishedCliRun = FinishedRun
 
 export async function describeSavedLab(
   { supervisor }: CliCommandContext,
@@ -36,8 +33,12 @@ export async function describeSavedLab(
 /** Returns the replay file of a run, or the reason why there is none. */
 export async function writeRunAsReplay(
   context: CliCommandContext,
-  { spec, trace, done }: FinishedCliRun,
+  run: FinishedCliRun,
 ): Promise<WrittenReplay | string> {
+  const { spec, trace, done } = await repeatWithPlaceholders(
+    context.supervisor,
+    redactSettings(run),
+  )
   const created = createReplay(spec, { ...done.result, batches: done.batches })
   if (typeof created === 'string') return created
   const replay = addLab(created, spec, await describeSavedLab(context, spec.lab))

@@ -4,7 +4,9 @@ import { formatTime, pluralize } from '../../../app/model/trace/text/format-valu
 import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import { capitalize, toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import type { ProgramReport } from '../../../app/simulation/judging/exercise/program-report.ts'
+import { listProgramVariables } from '../../live/program/list-program-variables.ts'
 import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
+import { RunRedactor } from '../../live/redaction/run-redactor.ts'
 import {
   type ExerciseSubject,
   formatMarked,
@@ -25,8 +27,12 @@ const omissionReasons: Readonly<Record<OmittedCheck['reason'], string>> = {
   internals: 'it reads what only the SDK records',
 }
 
-export const formatProgramNotice = ({ service, command }: OutsideProgram): string =>
-  `Running \`${escapeControlCharacters(command)}\` as ${service}. It has no sandbox, so it has the same access to this computer as you.`
+export function formatProgramNotice(program: OutsideProgram): string {
+  const given = { chosen: program.env ?? {}, files: [], inherited: process.env }
+  const variables = listProgramVariables(program.command, given)
+  const command = new RunRedactor({}, variables).redactOutput(program.command)
+  return `Running \`${escapeControlCharacters(command)}\` as ${program.service}. It has no sandbox, so it has the same access to this computer as you.`
+}
 
 export function formatOutputLine({ atMs, instance, kind, text }: ProgramOutputLine): string {
   const shown = kind === 'end' ? `--- The process ${text}. ---` : escapeControlCharacters(text)

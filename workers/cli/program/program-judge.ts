@@ -78,6 +78,7 @@ export class ProgramJudge {
   readonly #userVariables: UserVariables
   readonly #references = new Map<ProgramTrial, TrialFacts['reference']>()
   readonly #handlers = new Set<string>()
+  readonly #replacedNames = new Set<string>()
   #needsPort = false
 
   private constructor(
@@ -181,8 +182,9 @@ export class ProgramJudge {
     })
     const judge = (ended: EndedProgramTrial): JudgedTrial => {
       const { trace, done: report, timing, interruption } = ended
-      for (const name of ended.replacedCredentials)
-        this.#context.terminal.warnOnce(formatReplacementNotice([name]))
+      const names = ended.replacedCredentials.filter((name) => !this.#replacedNames.has(name))
+      for (const name of names) this.#replacedNames.add(name)
+      if (names.length > 0) this.#context.terminal.warnOnce(formatReplacementNotice(names))
       const run = {
         ...collectRunFacts(trace, report),
         faults: splitFaultList(report.faults).faults,

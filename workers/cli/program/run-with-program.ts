@@ -37,7 +37,7 @@ export async function runWithProgram(
   context: CliCommandContext,
   spec: RunSpec,
   service: ServiceArg,
-  onTrace: (trace: TraceReader) => void,
+  onTrace: ((trace: TraceReader) => void) | undefined,
 ): Promise<ProgramRun> {
   const { terminal } = context
   const program = { ...service, folder: process.cwd() }
@@ -47,7 +47,7 @@ export async function runWithProgram(
   terminal.printError(terminal.style('dim', formatProgramNotice(program)))
   const job = judge.runTrial(trial, {
     onOutput: (line) => terminal.printError(formatOutputLine(line)),
-    onTrace,
+    ...(onTrace && { onTrace }),
   })
   context.setActiveJob({ id: 0, ...job })
   const { verdict, ended } = await job.done

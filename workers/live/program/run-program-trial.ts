@@ -17,12 +17,13 @@ import { TraceReader } from '../../../app/model/trace/reader.ts'
 import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
-import { CredentialLog } from '../credential-log.ts'
 import { type GatePorts, InputGate } from '../input-gate.ts'
 import { appendLiveReport } from '../live-recording.ts'
 import type { LiveSettings } from '../live-settings.ts'
+import { type FinishedRun, RunRedactor } from '../redaction/run-redactor.ts'
 import { createLivePassword } from '../start-live-run.ts'
 import { AddressTraps } from './addresses/address-traps.ts'
+import { listProgramVariables } from './list-program-variables.ts'
 import type { UserVariables } from './merge-variables.ts'
 import { createTemporaryFolder } from './process-tree.ts'
 import type { ProgramEnvironment } from './program-environment.ts'
@@ -53,13 +54,12 @@ export interface ProgramTrialOptions {
   onTrace?(trace: TraceReader): void
 }
 
-export interface EndedProgramTrial {
+/** Placeholders replace the credentials in all of its parts. */
+export interface EndedProgramTrial extends FinishedRun {
   /** An ordinary run that repeats this one without the program. */
   readonly spec: RunSpec
-  /** The names under which the program's calls had a credential from outside the lab. */
+  /** The names under which a credential was replaced. */
   readonly replacedCredentials: readonly string[]
-  readonly done: RunDoneReport
-  readonly trace: TraceReader
   /** The last lines that the program printed. They are not part of the recording. */
   readonly output: readonly ProgramOutputLine[]
   readonly timing: ProgramTiming | undefined
@@ -90,6 +90,7 @@ class ProgramTrial {
     stop: () => this.#interrupt({ kind: 'full' }),
     notify: (message) => this.#interrupt({ kind: 'refused', message }),
   }
+  readonly #redactor: RunRedactor
   readonly #gate: InputGate
   readonly #traps = new AddressTraps(() => this.#noteTrap())
   #trapTimer: NodeJS.Timeout | undefined
@@ -107,7 +108,10 @@ class ProgramTrial {
   constructor(supervisor: Supervisor, options: ProgramTrialOptions) {
     const { spec, program, handlers, settings } = options
     this.#options = options
-    this.#gate = new InputGate(createLivePassword(), this.#ports, new CredentialLog(options.spec))
+    const variables = listProgramVariables(program.command, options.userVariables)
+    this.#redactor = new RunRedactor(spec, variables)
+    this.#gate = new InputGate(createLivePassword(), this.#ports, this.#redactor)
+    const redactTrace = this.#redactor.followTrace()
     const scope = { checks: settings.programChecks, views: [], routes: [] }
     this.#recording = { kind: 'live', epochMs: 0, endMs: 0, ...scope, inputs: [], answers: [] }
     const live = {
@@ -122,7 +126,7 @@ class ProgramTrial {
       if (report.type === 'live') this.#receive(report)
       if (report.type !== 'trace') return
       this.#trace.append(report)
-      options.onTrace?.(this.#trace)
+      options.onTrace?.(redactTrace(this.#trace))
     })
   }
 
@@ -149,6 +153,7 @@ class ProgramTrial {
     appendLiveReport(this.#recording, report)
     if (ready !== undefined) {
       this.#system = ready.system
+      this.#redactor.protoFiles = ready.system.protoFiles
       this.#recording.program = ready.program
     }
     const lagMs = Date.now() - sentAtMs
@@ -234,7 +239,7 @@ class ProgramTrial {
   #print(fields: Omit<ProgramOutputLine, 'atMs'>, atMs = this.#recording.endMs): void {
     const line = { atMs, ...fields, text: removeTerminalCodes(fields.text) }
     if (this.#output.push(line) > maxOutputLines) this.#output.shift()
-    this.#options.onOutput?.(line)
+    this.#options.onOutput?.(this.#redactor.redactLines([line])[0]!)
   }
 
   /** The output and the traps are complete only after the processes have ended. */
@@ -268,12 +273,12 @@ class ProgramTrial {
     this.#traps.close()
     this.#temporaryFolder.remove()
     this.#recording.outsideCredentials = []
+    const spec = { ...this.#options.spec, liveRecording: this.#recording }
+    const run = this.#redactor.redactRun({ spec, done, trace: this.#trace })
     return {
-      spec: { ...this.#options.spec, liveRecording: this.#recording },
-      done,
-      trace: this.#trace,
-      output: this.#output,
-      replacedCredentials: [...this.#gate.credentials.replacedNames],
+      ...run,
+      replacedCredentials: [...this.#redactor.replacedNames],
+      output: this.#redactor.redactLines(this.#output),
       timing: this.#timing,
       interruption: this.#explainInterruption(),
     }

@@ -21,6 +21,10 @@ export class AnswerLog {
     this.#answers.set(input, { hash, place })
   }
 
+  listHashes(inputCount: number): number[] {
+    return Array.from({ length: inputCount }, (_, input) => this.#answers.get(input)?.hash ?? 0)
+  }
+
   findDivergence(recorded: readonly number[]): AnswerPlace | undefined {
     const places = [...this.#answers].flatMap(([input, { hash, place }]) =>
       hash === (recorded[input] ?? 0) ? [] : place,

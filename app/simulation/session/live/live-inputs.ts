@@ -413,7 +413,10 @@ export class LiveInputs {
 
   /** Call this after the last event. */
   getResult(): LiveResult {
-    const divergence = this.#answers.findDivergence(this.recording.answers)
+    const { inputs, answers } = this.recording
+    // A recording loses its answers when placeholders replace its credentials.
+    const needsAnswers = this.#output === null && answers.length === 0 && inputs.length > 0
+    const divergence = needsAnswers ? undefined : this.#answers.findDivergence(answers)
     const program = this.program && {
       ...this.program.activity.getResult(),
       omittedChecks: this.programChecks!.omitted,
@@ -424,6 +427,7 @@ export class LiveInputs {
       ...(divergence && { divergence }),
       ...(unfinished && { unfinished }),
       ...(program && { program }),
+      ...(needsAnswers && { answers: this.#answers.listHashes(inputs.length) }),
     }
   }
 

@@ -1,0 +1,57 @@
+/** Finds the secrets that a program's variables and a lab's `settings.json` declare. */
+import {
+  isCredential,
+  type MapCredential,
+  mapTextCredentials,
+} from '../../app/analysis/inputs/map-credentials.ts'
+import { minDistinctiveLength } from '../../app/analysis/inputs/value-forms.ts'
+
+/** Returns the placeholder of the secret. */
+type AddSecret = (value: string) => string
+
+export type Variable = readonly [name: string, value: string]
+
+/** `docs/reference/own-programs.md` describes these rules. */
+const secretWord =
+  /(^|_)(KEYS?|SECRETS?|TOKENS?|PASS(WORD|WD|PHRASE)?|CREDENTIALS?|SALT|PEPPER|PAT)(_|\d*$)/
+const ordinaryName =
+  /^(OLD)?PWD$|(IDEMPOTENCY|PARTITION|ROUTING|SHARD|CACHE|LOCK|QUEUE|PUBLIC)_KEY|_(FILE|PATH|DIR|UR[IL]|HEADER|NAME|PREFIX|TABLE|TOPIC|QUEUE)$/
+/** The address itself grants access, as that of a chat's webhook does. */
+const secretAddressName = /HOOK|DSN/
+const addressPart = /(?<=\/)(?=[\w-]*\d)[\w-]{16,}/g
+const templatePlaceholder = /\{\w+\}/
+
+const normalizeName = (name: string): string =>
+  name.replace(/(?<=[a-z])(?=[A-Z])|[-.]/g, '_').toUpperCase()
+
+export function isSecretVariable(name: string, value: string): boolean {
+  const normalized = normalizeName(name)
+  if (ordinaryName.test(normalized)) return false
+  return secretWord.test(normalized) || isCredential(name, value)
+}
+
+export function addVariableSecrets(variables: Iterable<Variable>, add: AddSecret): void {
+  for (const [name, value] of variables) {
+    if (value === '') continue
+    mapTextCredentials(value, (_, secret) => add(secret))
+    if (secretAddressName.test(normalizeName(name)))
+      for (const [part] of value.matchAll(addressPart)) add(part)
+    if (!isSecretVariable(name, value)) continue
+    add(value)
+    // A program can use one key of a list, or print a certificate line by line.
+    for (const part of value.split(/\\n|[\s,]/)) if (part.length >= minDistinctiveLength) add(part)
+  }
+}
+
+/** Returns the text with placeholders. A value such as `v1={signature}` is only a template. */
+export function replaceSettingsSecrets(settings: string, add: AddSecret): string {
+  const replace: MapCredential = (name, value) =>
+    name !== 'secret' && templatePlaceholder.test(value)
+      ? value.replace(/(?<![{\w])[\w+/-]{16,}/g, (literal) => add(literal))
+      : add(value)
+  const replaced = mapTextCredentials(settings, replace)
+  // A header can have the name of a secret variable, such as `x-shared-key`.
+  return replaced.replace(/(?<="([\w.-]+)"\s*:\s*")[^"\\]{16,}(?=")/g, (value, name: string) =>
+    isSecretVariable(name, value) && !isCredential(name, value) ? replace(name, value) : value,
+  )
+}
