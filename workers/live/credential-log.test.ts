@@ -103,6 +103,11 @@ function createProduceInput(values: readonly string[]): UntimedInput {
   return { kind: 'data', connection: 1, kafkaRequest: packKafkaRequest(encodeKafkaCall(call)) }
 }
 
+test('replaces a credential in a record that starts with the ID of its schema', () => {
+  const createInput = (token: string) => createProduceInput([`\0\0\0\0\x07{"token":"${token}"}`])
+  expect(createLog().admit(createInput('abc'))).toEqual(createInput('placeholder-1'))
+})
+
 test('the text that is searched for a record does not grow with the earlier tokens', () => {
   const log = createLog()
   const searches = [vi.spyOn(String.prototype, 'indexOf'), vi.spyOn(String.prototype, 'includes')]

@@ -86,9 +86,10 @@ function replaceInKafkaBatch(replacer: CredentialReplacer, bytes: Uint8Array): U
   const batch = decodeRecordBatch(bytes)
   const replace = (name: string, field: Uint8Array | null): Uint8Array | null => {
     const text = readText(field)
-    // Protocol Buffers and Avro can be valid UTF-8.
-    if (text === undefined || isBinaryText(text)) return field
-    const replaced = replacer.replaceInField(name, text)
+    if (text === undefined) return field
+    // Protocol Buffers and Avro can be valid UTF-8, and so can JSON after the ID of its schema.
+    const padded = isBinaryText(text) ? replacer.replaceCopies(text, { keepsLength: true }) : text
+    const replaced = replacer.replaceInField(name, padded)
     return replaced === text ? field : Buffer.from(replaced)
   }
   const records = batch.records.map(({ headers, value, key, ...rest }) => ({

@@ -56,6 +56,8 @@ export interface ReplacerOptions {
   readonly keepsUuids?: boolean
   /** The further encodings in which a copy of a long value is replaced. */
   readonly encoders?: readonly ((text: string) => string)[]
+  /** By default, a short value is replaced only under a recognized name. */
+  replaceShortCopies?(replacer: CredentialReplacer, text: string): string
 }
 
 export class CredentialReplacer {
@@ -92,7 +94,9 @@ export class CredentialReplacer {
 
   /** Replaces the copies of the long credentials that are known so far, under any name. */
   replaceCopies(text: string, options?: CopyOptions): string {
-    return this.#copies.replace(text, options)
+    const replaced = this.#copies.replace(text, options)
+    if (options?.keepsLength) return replaced
+    return this.#options.replaceShortCopies?.(this, replaced) ?? replaced
   }
 
   /** A value keeps its first treatment, or else a login could not match its registration. */

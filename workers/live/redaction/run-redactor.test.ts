@@ -46,6 +46,11 @@ test.each<[string, (value: string) => UntimedInput]>([
   expect(redact(createInput('hunter2'))).toEqual([createInput('placeholder-2')])
 })
 
+test('replaces a short secret under a name that only a variable would have', () => {
+  const createInput = (it: string) => query('select', 'a', `{"token":"${it}","smtp_pass":"${it}"}`)
+  expect(redact(createInput('hunter2'))).toEqual([createInput('placeholder-2')])
+})
+
 test('keeps ordinary values', () => {
   const inputs = [
     query(
@@ -100,6 +105,7 @@ test.each([
   ['{Host:mail Token:a1b2c3d4}', '{Host:mail Token:placeholder-3}'],
   ["{'api_key': 'abc'}", "{'api_key': 'placeholder-3'}"],
   ['SMTP_PASS: short', 'SMTP_PASS: placeholder-2'],
+  ["{'SMTP_PASS': 'short'}", "{'SMTP_PASS': 'placeholder-2'}"],
   ['info: token=abc', 'info: token=placeholder-3'],
   ['app --verbose --smtp-pass short', 'app --verbose --smtp-pass placeholder-2'],
   ['auth: failed, as the queue is short', 'auth: failed, as the queue is short'],

@@ -27,7 +27,7 @@ import {
   nameParams,
   readCreatedTables,
 } from './map-stored-credentials.ts'
-import { replaceInOutput } from './replace-in-output.ts'
+import { replaceInOutput, replaceNamedCopies } from './replace-in-fields.ts'
 
 export interface FinishedRun {
   readonly spec: RunSpec
@@ -66,7 +66,7 @@ export class RunRedactor extends CredentialLog {
   #changedTexts = 0
 
   constructor(spec: Partial<RunSpec>, variables: Iterable<Variable> = []) {
-    super(spec, { keepsUuids: true, encoders })
+    super(spec, { keepsUuids: true, encoders, replaceShortCopies: replaceNamedCopies })
     addVariableSecrets(variables, (value) => this.replacer.add(value))
   }
 
