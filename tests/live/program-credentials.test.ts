@@ -85,7 +85,7 @@ async function readDecodedReplay(text: string): Promise<string> {
   ])
 }
 
-/** Runs a command in a new folder, and asserts that no output and no saved file has a credential. */
+/** Runs a command in a new folder, and asserts that no output or saved file has a credential. */
 async function runWithoutLeak({ skip }: TestContext, files: object, ...args: string[]) {
   const folder = createTestFolder('orrery-credentials-')
   writeFiles(path.join(folder, 'lab'), { ...labFiles, ...files })

@@ -2,7 +2,7 @@
  * Finds the credentials that are named by the place in which they are stored: a column of a table,
  * or a key of the cache.
  *
- * In `insert into users (name, password) values ('ann', $1)`, the parameter has the name `password`.
+ * In `insert into users (name, password) values ('ann', $1)`, the parameter is a `password`.
  */
 import {
   isCredential,
@@ -22,7 +22,7 @@ const createHead =
 const valueToken = /'(?:[^']|'')*'|\$\d+|\w+|\S/g
 const comparedParam = /(\w{1,63})"?\s*=\s*\(?\$(\d+)/g
 
-/** Flags, numbered rows, and documents are ordinary. The fields of a document have their own names. */
+/** Flags and the numbers of rows are ordinary, and the fields of JSON have their own names. */
 export function mapColumn(name: string, value: string, map: MapCredential): string {
   const isFlag = /^(t|f|true|false)$/i.test(value)
   const isRowNumber = /id$/i.test(name) && /^\d{1,15}$/.test(value)

@@ -37,7 +37,7 @@ export interface FinishedRun {
   readonly redactor?: RunRedactor | undefined
 }
 
-/** Encodes a text that follows `offset` bytes, without the characters that depend on its neighbors. */
+/** Encodes a text after `offset` bytes, without the characters that its neighbors affect. */
 function encodeInBase64(text: string, offset: number): string {
   const bytes = Buffer.concat([Buffer.alloc(offset), Buffer.from(text)])
   return bytes
