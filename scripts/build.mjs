@@ -216,7 +216,7 @@ async function buildWorkers() {
       // The sources are modules and expect strict mode, which a classic script must enable.
       // A service can log the name of a class such as Blob, which the bundler would change.
       const rolldownOptions = { output: { banner: "'use strict'", keepNames: true } }
-      await build({ ...base, build: { ...common, target: 'es2023', lib, rolldownOptions } })
+      await build({ ...base, build: { ...common, target: 'node24', lib, rolldownOptions } })
     }
     // The command line loads the editor's compiler to find the warnings in a failed answer.
     const compiler = path.join(

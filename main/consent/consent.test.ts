@@ -340,11 +340,7 @@ describe('imported labs', () => {
     await start()
     await importFiles(labFiles({ 'lab.ts': `\uFEFF${foreign}` }))
     const labs = path.join(fixture.dataFolder, 'labs')
-    // Without a filter, Node.js 22 crashes on Windows if a path is not ASCII.
-    cpSync(path.join(labs, copy), path.join(labs, 'my-twin'), {
-      recursive: true,
-      filter: () => true,
-    })
+    cpSync(path.join(labs, copy), path.join(labs, 'my-twin'), { recursive: true })
     await client.saveLabFile({ lab: 'my-twin', file: 'lab.ts', text: `${foreign};` })
     await expectBlocked({ lab: 'my-twin' })
   })

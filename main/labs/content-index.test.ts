@@ -9,11 +9,7 @@ import { LabRepository } from './lab-repository.ts'
 let folder: string
 const resolve = (name: string): string => path.join(folder, name)
 const copy = (name: string): void =>
-  // Without a filter, Node.js 22 crashes on Windows if a path is not ASCII.
-  cpSync(new URL(`../../patterns/${name}`, import.meta.url), resolve(name), {
-    recursive: true,
-    filter: () => true,
-  })
+  cpSync(new URL(`../../patterns/${name}`, import.meta.url), resolve(name), { recursive: true })
 
 beforeEach(() => {
   folder = createTestFolder('orrery-index-')

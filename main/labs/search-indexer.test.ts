@@ -25,9 +25,7 @@ const search = ({ indexes }: SearchIndexer, query: string) =>
 beforeEach(async () => {
   folder = createTestFolder('orrery-search-')
   for (const name of ['patterns/retry', 'patterns/caching']) {
-    // Without a filter, Node.js 22 crashes on Windows if a path is not ASCII.
-    const options = { recursive: true, filter: () => true }
-    cpSync(new URL(`../../${name}`, import.meta.url), resolve(name), options)
+    cpSync(new URL(`../../${name}`, import.meta.url), resolve(name), { recursive: true })
   }
   writeSearchContent(resolve('search.bin'), await (await open(false)).save())
 })

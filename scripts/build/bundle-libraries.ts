@@ -89,7 +89,7 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
     logLevel: 'silent',
     plugins: [plugin],
     resolve: { mainFields: ['module', 'main'] },
-    transform: { target: 'es2023', define: { 'process.env.NODE_ENV': '"production"' } },
+    transform: { target: 'node24', define: { 'process.env.NODE_ENV': '"production"' } },
   })
   const { output } = await bundle.generate({
     format: 'cjs',

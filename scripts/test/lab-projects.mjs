@@ -15,7 +15,6 @@ import {
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { addGeneratedModules } from '../../app/model/protobuf/generated-modules.ts'
-import { copyOptions } from '../copy-options.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const baseProject = path.join(root, 'patterns', 'tsconfig.json')
@@ -55,8 +54,8 @@ function listSystemServices(lab) {
  * @param {string} copy
  */
 function copyVariant(lab, variant, copy) {
-  cpSync(path.join(lab, 'services'), copy, copyOptions)
-  cpSync(variant, copy, copyOptions)
+  cpSync(path.join(lab, 'services'), copy, { recursive: true })
+  cpSync(variant, copy, { recursive: true })
   writeProtoModules(copy, copy)
   return readdirSync(variant, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))

@@ -1,20 +1,21 @@
 /** Decompresses the records of a Kafka batch. */
-import { gunzipSync } from 'node:zlib'
-import { Decompress } from 'fzstd'
+import { gunzipSync, zstdDecompressSync } from 'node:zlib'
 import { snappyUncompress } from 'hysnappy'
 import lz4 from 'lz4js'
 
 /** Returns null if the result would have more than `maxBytes`. Throws if the data is damaged. */
 type Decompressor = (data: Buffer, maxBytes: number) => Uint8Array | null
 
-const decompressGzip: Decompressor = (data, maxOutputLength) => {
-  try {
-    return gunzipSync(data, { maxOutputLength })
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') return null
-    throw error
+const limitOutput =
+  (decompress: (data: Buffer, options: { maxOutputLength: number }) => Buffer): Decompressor =>
+  (data, maxOutputLength) => {
+    try {
+      return decompress(data, { maxOutputLength })
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE') return null
+      throw error
+    }
   }
-}
 
 const javaSnappyMagic = Buffer.from('\x82SNAPPY\0', 'latin1')
 const javaSnappyHeaderBytes = 16
@@ -52,29 +53,11 @@ const decompressLz4: Decompressor = (data, maxBytes) => {
   return size > maxBytes ? null : output.subarray(0, size)
 }
 
-const decompressZstd: Decompressor = (data, maxBytes) => {
-  const chunks: Uint8Array[] = []
-  let totalBytes = 0
-  const stream = new Decompress((chunk) => {
-    totalBytes += chunk.length
-    // Only an exception stops the library.
-    if (totalBytes > maxBytes) throw new RangeError('The records are too large.')
-    chunks.push(chunk)
-  })
-  try {
-    stream.push(data, true)
-  } catch (error) {
-    if (totalBytes > maxBytes) return null
-    throw error
-  }
-  return Buffer.concat(chunks)
-}
-
 /** The index is the number of the codec in the attributes of a batch. */
 export const decompressors: readonly Decompressor[] = [
   (data) => data,
-  decompressGzip,
+  limitOutput(gunzipSync),
   decompressSnappy,
   decompressLz4,
-  decompressZstd,
+  limitOutput(zstdDecompressSync),
 ]
