@@ -15,6 +15,7 @@ const bundledOutsideRenderer = [
   'jsonc-parser',
   'papaparse',
   'pend',
+  'temporal-spec',
   'yaml',
 ]
 

@@ -26,7 +26,15 @@ function createArgumentError (value, argument = 'first',
   return Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' })
 }
 exports.Blob = Blob
-exports.File = File`
+exports.File = File
+for (const name of ['readBigUInt64BE', 'readBigUInt64LE', 'writeBigUInt64BE', 'writeBigUInt64LE'])
+  Buffer.prototype[name.replace('UInt', 'Uint')] = Buffer.prototype[name]
+for (const name of ['copyBytesFrom', 'stringLength'])
+  Buffer[name] = () => require('orrery:warnings').refuse('Buffer.' + name + '()', 'Use Buffer.from().')
+exports.atob = atob
+exports.btoa = btoa
+exports.kStringMaxLength = 536870888
+exports.constants = { MAX_LENGTH: Number.MAX_SAFE_INTEGER, MAX_STRING_LENGTH: exports.kStringMaxLength }`
 
 const otherArgumentErrors: readonly (readonly [pattern: RegExp, args: string])[] = [
   [

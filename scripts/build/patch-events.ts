@@ -67,6 +67,21 @@ module.exports.setMaxListeners = function setMaxListeners(count = 10, ...targets
   for (const target of targets) target.setMaxListeners?.(count);
 };`
 
+const abortListener = `module.exports.captureRejectionSymbol = Symbol.for('nodejs.rejection');
+module.exports.addAbortListener = function addAbortListener(signal, listener) {
+  if (typeof signal?.aborted !== 'boolean' || typeof listener !== 'function') {
+    const error = new TypeError('addAbortListener() needs an AbortSignal and a function');
+    throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
+  }
+  const target = signal.aborted ? new EventTarget() : signal;
+  target.addEventListener('abort', listener, { once: true });
+  if (signal.aborted) {
+    const event = Object.defineProperty(new Event('abort'), 'target', { value: signal });
+    queueMicrotask(() => target.dispatchEvent(event));
+  }
+  return { __proto__: null, [Symbol.dispose]: () => target.removeEventListener('abort', listener) };
+};`
+
 function insertAfter(source: string, header: string, statement: string): string {
   if (!source.includes(header)) throw new Error(`Cannot patch the events package: no '${header}'.`)
   return source.replace(header, `${header} ${statement};`)
@@ -76,5 +91,5 @@ export function patchEvents(source: string): string {
   const check = `if (arguments[0]?.captureRejections) ${refuseCapture}`
   const wait = 'if (arguments[2]?.signal) return onceWithSignal(emitter, name, arguments[2].signal)'
   const withCheck = insertAfter(source, constructorHeader, check)
-  return `${insertAfter(withCheck, onceHeader, wait)}\n${onceWithSignal}\n${iterateEvents}`
+  return `${insertAfter(withCheck, onceHeader, wait)}\n${onceWithSignal}\n${iterateEvents}\n${abortListener}`
 }

@@ -53,6 +53,7 @@ const axiosEdits: readonly PackageEdit[] = [
     'function handleResponse(res) {',
     "function handleResponse(res) { res._isReadWhole = responseType !== 'stream' && !onDownloadProgress;",
   ],
+  [adapter, '!process.allowedNodeEnvironmentFlags ||', 'true ||'],
   [adapter, "utils.kindOf(process) === 'process'", 'true'],
   // The bundle contains the ES module, whereas the CommonJS build exports the client itself.
   ['index.js', 'axios as default,', "axios as default, axios as 'module.exports',"],

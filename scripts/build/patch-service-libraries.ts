@@ -64,7 +64,7 @@ const streamEdits: readonly PackageEdit[] = [
   // The `stream` module of Node.js has no property named `default`.
   ['lib/ours/browser.js', 'module.exports.default = module.exports', ''],
   ['lib/internal/streams/state.js', '16 * 1024', `${streamSupport}.highWaterMark`],
-  // As in Node.js 24, a pipeline waits for all of its streams, and reports the most specific error.
+  // As in Node.js, a pipeline waits for all of its streams, and reports the most specific error.
   ...[
     [
       '      finish(new ERR_STREAM_PREMATURE_CLOSE())',
@@ -95,6 +95,12 @@ const queueEdits: readonly PackageEdit[] = [
   ['dist/index.js', 'globalThis.process?.getBuiltinModule?.(', 'require('],
 ]
 
+/** These packages test for exports of Node.js that the simulation refuses. */
+const graphqlEdits: readonly PackageEdit[] = [
+  ['diagnostics.mjs', "typeof processRef?.getBuiltinModule === 'function'", 'false'],
+]
+const parseUrlEdits: readonly PackageEdit[] = [['index.js', 'url.Url', 'undefined']]
+
 /** This minified dependency of pg-boss has names that the compiler reserves, such as `$t`. */
 const patchRecurrenceRules = (source: string, id: string): string | null =>
   /node_modules[\\/]rrule-temporal[\\/]/.test(id)
@@ -106,6 +112,8 @@ export const patchServiceLibraries = (source: string, id: string): string | null
   applyPackageEdits('pino', pinoEdits, source, id) ??
   applyPackageEdits('dotenv', dotenvEdits, source, id) ??
   applyPackageEdits('p-queue', queueEdits, source, id) ??
+  applyPackageEdits('graphql', graphqlEdits, source, id) ??
+  applyPackageEdits('parseurl', parseUrlEdits, source, id) ??
   patchRecurrenceRules(source, id) ??
   applyPackageEdits('pg-pool', poolEdits, source, id) ??
   applyPackageEdits('readable-stream', streamEdits, source, id)

@@ -2,6 +2,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { compilerOptions } from '../../app/analysis/advice/compiler-options.ts'
 import { listForgottenAwaits } from '../../app/analysis/advice/forgotten-awaits.ts'
+import { editorDeclarations } from '../../app/model/sdk/declarations.ts'
 import { listPackageSpecifiers, simulatedPackages } from '../../app/model/sdk/libraries.ts'
 import {
   findPartialSpecifier,
@@ -12,21 +13,16 @@ import type { LibraryTypes } from '../../renderer/panes/editor/typescript/librar
 import { collectLibraryTypes, typedPackages } from '../../scripts/build/library-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+import { languageSnippet } from './language-snippet.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 
 const folder = 'file:///labs/shop/mine/'
 const service = `${folder}order.ts`
 const extraLibs = Object.fromEntries(
-  Object.entries({
-    index: 'orrery',
-    globals: 'globals',
-    node: 'node',
-    clients: 'clients',
-    websockets: 'websockets',
-  }).map(([name, source]) => [
-    `file:///node_modules/orrery/${name}.d.ts`,
-    { content: readRepositoryFile(`app/model/sdk/${source}.d.ts`), version: 1 },
+  Object.entries(editorDeclarations).map(([name, content]) => [
+    `file:///node_modules/orrery/${name.replace('orrery', 'index')}`,
+    { content, version: 1 },
   ]),
 )
 
@@ -137,6 +133,10 @@ describe('packages', () => {
     expect(await check(nodeSnippet, allPackages)).toEqual([])
     const file = 'file:///node_modules/orrery/node.d.ts'
     expect((await worker.getSemanticDiagnostics(file)).map((it) => it.messageText)).toEqual([])
+  })
+
+  test('knows the language of Node.js 26', async () => {
+    expect(await check(languageSnippet, allPackages)).toEqual([])
   })
 
   test('declares only names that exist in the simulation', async () => {

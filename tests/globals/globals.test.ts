@@ -1,8 +1,7 @@
-/** Verifies that the editor, `tsc`, and the realm agree on the available globals. */
+/** Verifies that the declarations and the realm agree on the available globals. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
-import { compilerOptions as editorOptions } from '../../app/analysis/advice/compiler-options.ts'
 import { diffBuiltinsWithAllowlist } from '../../app/simulation/platform/globals/language-allowlist.ts'
 import { serviceGlobalNames } from '../../app/simulation/platform/load-module.ts'
 import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
@@ -50,6 +49,7 @@ test('provides the declared members of global objects', () => {
 test('provides the declared members of global classes', () => {
   const samples: Record<string, readonly unknown[]> = {
     URL: ['https://a.b'],
+    URLPattern: [],
     Request: ['https://a.b'],
     Headers: [],
     Blob: [],
@@ -74,9 +74,4 @@ test('provides the declared members of global classes', () => {
     const missing = listMembers(text).filter((member) => !own.has(member))
     expect([name, missing]).toEqual([name, []])
   }
-})
-
-test('uses the same TypeScript libraries in the editor and in tsc', () => {
-  const { compilerOptions } = JSON.parse(read('patterns/tsconfig.json'))
-  expect(editorOptions.lib).toEqual(compilerOptions.lib.map((lib: string) => lib.toLowerCase()))
 })

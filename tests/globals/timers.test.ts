@@ -106,7 +106,7 @@ log(performance.now())`,
   ])
 })
 
-test('provides RegExp.escape and Error.isError on every Node.js version', async () => {
+test('provides RegExp.escape and Error.isError', async () => {
   const { first } = await runServicesAndCollectLogs(
     supervisor,
     `${head}log(RegExp.escape('a b-c.\\n_é\\ud800/\\u2028😀'))

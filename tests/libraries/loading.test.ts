@@ -60,7 +60,7 @@ test.each([
   ],
   [
     "import { X509Certificate } from 'node:crypto'; log(X509Certificate)",
-    "'crypto' has no export named `X509Certificate` in the simulation.",
+    "'node:crypto' has no 'X509Certificate', although it does in Node.js.",
   ],
   [
     "import { RateLimiterClusterMaster as Master } from 'rate-limiter-flexible'; new Master()",

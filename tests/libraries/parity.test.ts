@@ -1,4 +1,5 @@
 /** Runs each probe in the simulation and on Node.js, and compares the results. */
+import { createRequire } from 'node:module'
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { runEpochMs } from '../../app/model/protocol/run-epoch.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -6,6 +7,8 @@ import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
 const probesWithRealTimers = new Set(['node-async-hooks', 'node-timers-promises', 'opentelemetry'])
+/** Vitest would replace their `using` declarations with other code. */
+const probesWithNativeSyntax = new Set(['node-async-hooks', 'syntax'])
 
 const supervisor = createRealSupervisor()
 afterEach(() => vi.useRealTimers())
@@ -15,7 +18,9 @@ afterAll(() => supervisor.close())
 async function runOnNode(name: string): Promise<unknown> {
   if (!probesWithRealTimers.has(name)) vi.useFakeTimers({ now: runEpochMs })
   // The import comes second, because some libraries capture the clock when they load.
-  const { probe } = await import(`./probes/${name}.ts`)
+  const { probe } = probesWithNativeSyntax.has(name)
+    ? createRequire(import.meta.url)(`./probes/${name}.ts`)
+    : await import(`./probes/${name}.ts`)
   let isSettled = false
   const result = probe().finally(() => {
     isSettled = true

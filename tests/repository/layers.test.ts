@@ -89,7 +89,7 @@ const layers: readonly Layer[] = [
   {
     files: 'workers/live/',
     from: ['app/', 'workers/', 'package.json'],
-    packages: ['node:', 'crc-32', 'fzstd', 'hysnappy', 'lz4js', 'zod'],
+    packages: ['node:', 'crc-32', 'hysnappy', 'lz4js', 'zod'],
   },
   // The main process starts workers by path and does not run their code itself.
   {

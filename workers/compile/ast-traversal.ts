@@ -4,6 +4,7 @@ import type {
   FunctionDeclaration,
   FunctionExpression,
   Program,
+  VariableDeclaration,
 } from 'acorn'
 
 export type FunctionNode = FunctionDeclaration | FunctionExpression | ArrowFunctionExpression
@@ -15,6 +16,15 @@ export function isFunctionNode(node: AnyNode): node is FunctionNode {
     node.type === 'FunctionDeclaration'
   )
 }
+
+export const isAwaitUsing = (node?: AnyNode | null): boolean =>
+  node?.type === 'VariableDeclaration' && node.kind === 'await using'
+
+export const isUsing = ({ kind }: VariableDeclaration): boolean => kind.endsWith('using')
+
+/** Returns whether a loop awaits between its iterations, without an `await` expression. */
+export const isAwaitingLoop = (node: AnyNode): boolean =>
+  node.type === 'ForOfStatement' && (node.await || isAwaitUsing(node.left))
 
 function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value
@@ -41,7 +51,7 @@ export function getStatementRange(tree: Program): { start: number; end: number }
 /** Returns whether a node awaits outside of its functions. */
 export function hasTopLevelAwait(node: AnyNode): boolean {
   if (isFunctionNode(node)) return false
-  let isFound = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)
+  let isFound = node.type === 'AwaitExpression' || isAwaitUsing(node) || isAwaitingLoop(node)
   forEachAstChild(node, (child) => {
     isFound ||= hasTopLevelAwait(child)
   })

@@ -18,7 +18,7 @@ export function compileLibrary(
   bundle: string,
 ): CompiledLibrary {
   const text = `(require)=>{const module={exports:{}},{exports}=module;${bundle}\nreturn module.exports}`
-  const tree = parse(text, { ecmaVersion: 2024, sourceType: 'script' })
+  const tree = parse(text, { ecmaVersion: 2026, sourceType: 'script' })
   const sourceFile = new SourceFile(`${description.name}.js`, 'service', text, tree)
   const names = analyzeScopes(tree)
   for (const { name } of names.declarationOf.keys()) {

@@ -5,7 +5,14 @@
  */
 import type { AnyNode, ArrowFunctionExpression, CallExpression, Program } from 'acorn'
 import { coroutineFunctionNames } from '../../app/model/protocol/compiled-module.ts'
-import { type FunctionNode, forEachAstChild, isFunctionNode } from './ast-traversal.ts'
+import {
+  type FunctionNode,
+  forEachAstChild,
+  isAwaitingLoop,
+  isAwaitUsing,
+  isFunctionNode,
+  isUsing,
+} from './ast-traversal.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -77,9 +84,8 @@ function makesPromises(tree: Program, { names }: ServiceSdkBindings): boolean {
   let found = false
   const visit = (node: AnyNode) => {
     if (isFunctionNode(node)) found ||= node.async && node.generator === true
-    // The engine cannot count the implicit awaits of `for await`.
-    else if (node.type === 'ForOfStatement') found ||= node.await
-    else found ||= mayDefineThen(node)
+    // The engine cannot count implicit awaits.
+    else found ||= isAwaitingLoop(node) || isAwaitUsing(node) || mayDefineThen(node)
     if (!found) forEachAstChild(node, visit)
   }
   visit(tree)
@@ -126,6 +132,8 @@ function findWaits(handler: ArrowFunctionExpression, bindings: ServiceSdkBinding
   const visit = (node: AnyNode, hasCleanup: boolean, isNested: boolean) => {
     const isOwn = !isNested && !isFunctionNode(node)
     if (lexicalExpressions.has(node.type)) isEligible = false
+    // A generator would wait for a returned call before it disposes of a resource.
+    else if (node.type === 'VariableDeclaration') isEligible &&= !isUsing(node)
     else if (node.type === 'Identifier') isEligible &&= node.name !== 'arguments'
     else if (isOwn && node.type === 'AwaitExpression') {
       if (isWait(node.argument)) waits.awaited.push(node.argument)

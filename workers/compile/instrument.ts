@@ -12,6 +12,7 @@ import type {
   LabeledStatement,
   NewExpression,
   Statement,
+  VariableDeclaration,
   YieldExpression,
 } from 'acorn'
 import {
@@ -24,7 +25,10 @@ import {
   type FunctionNode,
   forEachAstChild,
   getStatementRange,
+  isAwaitingLoop,
+  isAwaitUsing,
   isFunctionNode,
+  isUsing,
 } from './ast-traversal.ts'
 import {
   type CoroutineNodes,
@@ -35,6 +39,7 @@ import { findPropertyWriteTargets } from './find-property-writes.ts'
 import type { MeteringInstrumentation } from './instrument-metering.ts'
 import type { ProbePlan, ProbeWrapper } from './probes/probe-plan.ts'
 import { rewriteExponentiation } from './rewrite-exponentiation.ts'
+import { rewriteUsing } from './rewrite-using.ts'
 import type { ServiceSdkBindings } from './sdk-bindings.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -77,7 +82,7 @@ export function instrumentSourceFile(
 ): void {
   const pass = new InstrumentationPass(sourceFile, bindings, role, metering, probes)
   const { module } = pass
-  for (const statement of sourceFile.tree.body) pass.visit(statement, module)
+  pass.visit(sourceFile.tree, module)
   const range = getStatementRange(sourceFile.tree)
   if (range) pass.close(module, range.start)
   metering?.insertPrologues()
@@ -96,6 +101,8 @@ class InstrumentationPass {
   /** The objects whose properties are written to, which might be built-ins. */
   readonly #written: Set<AnyNode>
   readonly #coroutines: CoroutineNodes | null
+  /** The statements of the block that contains each `using` declaration. */
+  readonly #usingBlocks = new Map<AnyNode, readonly AnyNode[]>()
   /** The file's top level, which is an async function in a service. */
   readonly module: FunctionState
 
@@ -144,6 +151,21 @@ class InstrumentationPass {
       return
     }
     switch (node.type) {
+      case 'Program':
+      case 'BlockStatement':
+        this.#findUsingDeclarations(node.body)
+        break
+      case 'VariableDeclaration':
+        if (!isUsing(node)) break
+        this.#using(node, enclosing)
+        return
+      case 'ImportAttribute':
+        this.#sourceFile.reportError(
+          node.start,
+          'syntax',
+          'import attributes are not supported. Remove the `with` clause',
+        )
+        return
       case 'AwaitExpression':
         this.#await(node, enclosing)
         return
@@ -195,7 +217,7 @@ class InstrumentationPass {
         this.#labelled(node, enclosing)
         return
       case 'ForOfStatement':
-        if (node.await) {
+        if (isAwaitingLoop(node)) {
           this.#forAwait(node, node, enclosing)
           return
         }
@@ -211,6 +233,7 @@ class InstrumentationPass {
       case 'PropertyDefinition': {
         // Static blocks and field initializers are separate synchronous functions.
         const state = createFunctionState(false)
+        if (node.type === 'StaticBlock') this.#findUsingDeclarations(node.body)
         forEachAstChild(node, (child) => {
           const key = node.type === 'PropertyDefinition' && child === node.key
           this.visit(child, key ? enclosing : state)
@@ -339,6 +362,32 @@ class InstrumentationPass {
     )
   }
 
+  #findUsingDeclarations(statements: readonly AnyNode[]): void {
+    for (const node of statements)
+      if (node.type === 'VariableDeclaration' && isUsing(node))
+        this.#usingBlocks.set(node, statements)
+  }
+
+  #using(node: VariableDeclaration, enclosing: FunctionState): void {
+    if (isAwaitUsing(node) && !enclosing.async) this.#rejectTopLevelAwait(node, enclosing)
+    const siblings = this.#usingBlocks.get(node)
+    // A declaration in the header of a loop stays as it is, and so does one in a lab's own files.
+    if (siblings === undefined || this.#bindings === null) {
+      this.#children(node, enclosing)
+      return
+    }
+    enclosing.canSuspend ||= enclosing.async
+    const context = enclosing.async ? 'context:$c,' : ''
+    rewriteUsing(this.#sourceFile, node, {
+      siblings,
+      visit: (declarator) => this.visit(declarator, enclosing),
+      formatOptions: (declarator) => {
+        const step = this.#probes ? `step:${this.#probes.formatDisposalStep(declarator)}` : ''
+        return `line:${this.#encodeLine(declarator.start)},${context}${step}`
+      },
+    })
+  }
+
   #rejectTopLevelAwait(node: AnyNode, enclosing: FunctionState): void {
     if (enclosing !== this.module) return
     const reason =
@@ -379,12 +428,13 @@ class InstrumentationPass {
   #labelled(node: LabeledStatement, enclosing: FunctionState): void {
     let target: Statement = node
     while (target.type === 'LabeledStatement') target = target.body
-    if (target.type === 'ForOfStatement' && target.await) this.#forAwait(target, node, enclosing)
+    if (target.type === 'ForOfStatement' && isAwaitingLoop(target))
+      this.#forAwait(target, node, enclosing)
     else this.#children(node, enclosing)
   }
 
   /**
-   * The implicit awaits of `for await` cannot be instrumented. The context is therefore restored in
+   * The implicit awaits of a loop cannot be instrumented. The context is therefore restored in
    * the body and in a `finally` block, which covers every exit from the loop. `outer` is the loop
    * with its labels, which must remain directly before it.
    */

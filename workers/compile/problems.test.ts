@@ -48,7 +48,6 @@ break
 const f = () => { await g() }
 1 = x
 0777
-/(?i:a)/
 class A { f() { this.#x } }
 super.x()
 with (a) {}
@@ -58,7 +57,7 @@ import fs = require('fs')
 export = 1
 const a = <string>b
 @log class A {}
-using a = b()
+for (await using a = b(); ; ) {}
 class A { accessor x = 1 }
 import { call } from 'orrery' with { type: 'x' }
 const é = 'ü'; export = é`

@@ -21,7 +21,7 @@ export function createSourceLineFinder(map: string): SourceLineFinder {
 /** `code` must end every statement with a semicolon, as generated code does. */
 export function retainSourceLines(code: string, findSourceLine: SourceLineFinder): string {
   const tokens: Token[] = []
-  parse(code, { ecmaVersion: 2024, sourceType: 'module', locations: true, onToken: tokens })
+  parse(code, { ecmaVersion: 2026, sourceType: 'module', locations: true, onToken: tokens })
   let result = ''
   let line = 1
   let previous: Token | undefined

@@ -61,8 +61,7 @@ export function stripTypesAndParse(
   }
   try {
     const tree = parse(text, {
-      // The newest syntax that the oldest supported Node.js version can run.
-      ecmaVersion: 2024,
+      ecmaVersion: 2026,
       sourceType: 'module',
       allowAwaitOutsideFunction: topLevelAwait,
     })

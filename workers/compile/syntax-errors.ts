@@ -124,14 +124,10 @@ const parserMessages: readonly (readonly [RegExp, string])[] = [
   [/^Unexpected token `(.+?)`/, '`$1` is unexpected. Check for missing code before it'],
 ]
 
-/**
- * Syntax that some supported Node.js versions lack, matched by the text before and after the error.
- */
+/** Syntax that Node.js lacks, matched by the text before and after the error. */
 const unsupportedSyntax: readonly (readonly [before: RegExp, after: RegExp, string])[] = [
   [/$/, /^@/, 'decorators are not supported. Call the decorator function directly'],
-  [/\busing\s+$/, /^/, '`using` is not supported. Release the resource in a `finally` block'],
   [/\baccessor\s+$/, /^/, '`accessor` is not supported. Use a field, or a getter and a setter'],
-  [/$/, /^with\b/, 'import attributes are not supported. Remove the `with` clause'],
 ]
 
 /**

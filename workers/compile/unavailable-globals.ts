@@ -45,7 +45,6 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ['nextTick', 'Use `process.nextTick(task)`'],
   ['requestAnimationFrame requestIdleCallback', 'Use `setTimeout` or `every`'],
   ['Buffer', 'Use `TextEncoder`, `btoa`, or a `Uint8Array`'],
-  ['Temporal', 'Use `Date`, which reads the virtual clock'],
   ['Intl', noLanguage],
   ['eval', noEval],
   ['Function', `${noEval}. To test for a function, use \`typeof value === 'function'\``],
@@ -55,7 +54,6 @@ export const unavailableGlobalAdvice = createAdviceTable([
   ],
   ['CompressionStream DecompressionStream', noCompression],
   ['Crypto SubtleCrypto', 'Use the global `crypto` object'],
-  ['URLPattern', 'Match `url.pathname` with a regular expression'],
   ['QuotaExceededError', 'Use `DOMException`'],
   ['Performance PerformanceEntry PerformanceMark PerformanceMeasure', 'Use `performance.now()`'],
   ['PerformanceObserver PerformanceObserverEntryList', 'Use `performance.now()`'],
@@ -106,7 +104,7 @@ export const serviceOnlyMemberAdvice = createAdviceTable([
     'Math.random',
     "In a lab file, use the load's random number generator: `payload: (n, chance) => …`",
   ],
-  ['Date.now', "Lab files have no clock. Use the timestamps of the run's events"],
+  ['Date.now Temporal.Now', "Lab files have no clock. Use the timestamps of the run's events"],
 ])
 
 /** Modules that learners commonly try to import, without the `node:` prefix. */

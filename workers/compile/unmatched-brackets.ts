@@ -29,7 +29,7 @@ const isClosing = ({ label }: SourceToken): boolean => /^[)\]}]$/.test(label)
 export function scanTokens(source: string): { tokens: SourceToken[]; openQuote?: number } {
   const tokens: SourceToken[] = []
   try {
-    const options = { ecmaVersion: 2024, sourceType: 'module', locations: true } as const
+    const options = { ecmaVersion: 2026, sourceType: 'module', locations: true } as const
     for (const { type, start, end, loc } of tokenizer(source, options)) {
       const { line, column } = loc!.start
       const previous = tokens.at(-1)

@@ -6,6 +6,7 @@ import {
   type KeyDerivation,
   urlPartNames,
 } from '../../app/simulation/platform/globals/host-functions.ts'
+import { matchUrlPattern } from './match-url-pattern.ts'
 
 const encoder = new TextEncoder()
 const hashNamePattern = /^(MD5|SHA-(1|256|384|512))$/i
@@ -33,6 +34,7 @@ export const nodeHostFunctions: Omit<HostFunctions, 'runLua'> = {
       if (changed !== undefined) Reflect.set(url, changed[0], changed[1])
       return urlPartNames.map((part) => url[part]).join('\n')
     }),
+  urlPattern: matchUrlPattern,
   encode: (text, into) =>
     typeof text === 'string' && isBytes(into)
       ? (attempt(() => encoder.encodeInto(text, into).written) ?? 0)

@@ -8,9 +8,12 @@ export const compilerOptions = {
   moduleResolution: 100, // Bundler
   // Treats every file as a module, even if it has no imports.
   moduleDetection: 3,
-  // The features that both Node.js and Electron have. Keep this in sync with
-  // patterns/tsconfig.json.
-  lib: ['es2024', 'esnext.array', 'esnext.collection', 'esnext.iterator', 'esnext.promise'],
+  // `editorDeclarations` has the other built-ins of Node.js 26.
+  lib: [
+    ...['es2024', 'esnext.array', 'esnext.collection', 'esnext.disposable', 'esnext.error'],
+    ...['esnext.float16', 'esnext.iterator', 'esnext.promise'],
+    // Under a short name, TypeScript would treat the file as a module and hide its declarations.
+  ].map((name) => `lib.${name}.d.ts`),
   types: [],
   strict: true,
   noEmit: true,

@@ -1,5 +1,5 @@
 /** Type-checks service files outside of the editor. */
-import { sdkDeclarations } from '../../model/sdk/declarations.ts'
+import { editorDeclarations } from '../../model/sdk/declarations.ts'
 import { compilerOptions } from './compiler-options.ts'
 import type { TypeScriptApi, TypeScriptProgram } from './typescript-api.ts'
 
@@ -18,11 +18,10 @@ export function createServiceProgram(
   paths: Readonly<Record<string, readonly string[]>> = {},
 ): TypeScriptProgram {
   const texts = new Map(Object.entries(files))
-  for (const [name, text] of Object.entries(sdkDeclarations)) texts.set(`/.sdk/${name}`, text)
+  for (const [name, text] of Object.entries(editorDeclarations)) texts.set(`/.sdk/${name}`, text)
   const readFile = (path: string) => texts.get(path) ?? libFileMap[path.replace('/.lib/', '')]
   const options = {
     ...compilerOptions,
-    lib: compilerOptions.lib.map((name) => `lib.${name}.d.ts`),
     paths: { ...paths, orrery: ['/.sdk/orrery.d.ts'] },
   }
   return typescript.createProgram([...texts.keys()], options, {

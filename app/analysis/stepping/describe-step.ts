@@ -7,6 +7,7 @@ export interface StepWords {
   readonly is: string
   readonly returns: string
   readonly throws: string
+  readonly disposes: string
   readonly noItems: string
   readonly buffered: string
 }
@@ -16,6 +17,7 @@ const englishStepWords: StepWords = {
   is: 'is',
   returns: 'returns',
   throws: 'throws',
+  disposes: 'disposes of',
   noItems: 'no items',
   buffered: 'buffered, not yet sent',
 }
@@ -73,6 +75,7 @@ export function describeStep(steps: RecordedSteps, step: number, words = english
   const [[thrown], [result], outputs] = [select('thrown'), select('result'), select('output')]
   if (thrown) return `${words.throws} ${thrown.text}`
   if (site.kind === 'enter' || site.kind === 'catch') return formatAll(values)
+  if (site.kind === 'disposal') return `${words.disposes} ${site.operands[0]!.label}`
   if (site.kind === 'iteration') {
     const isEmpty = outputs.length === 0 && steps.phase(step) !== StepPhase.start
     return isEmpty && site.operands.some(({ role }) => role === 'output')

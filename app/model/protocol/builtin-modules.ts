@@ -26,6 +26,7 @@ export const builtinModules = {
   process: { requires: [] },
   http: { requires: ['buffer', 'events', 'process', 'stream'] },
   https: { requires: ['http'] },
+  'stream/consumers': { requires: ['buffer'] },
   'stream/promises': { requires: ['stream'] },
   'stream/web': { requires: [] },
   os: { requires: [] },

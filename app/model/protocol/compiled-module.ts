@@ -117,6 +117,8 @@ export const lineTrackedDbMethods = [
 
 /** The function that replaces the `**` operator. */
 export const powerHookName = '$$pow'
+/** The function that wraps the resource of a `using` declaration. */
+export const usingHookName = '$$using'
 
 /**
  * The guard functions that every module receives. Lab files use only `$t`, `$b`, and `$$pow`.
@@ -129,7 +131,11 @@ export const powerHookName = '$$pow'
  * - `$t(line)` counts a loop iteration and throws a RangeError if the budget is exhausted.
  * - `$b(target)` records the target of a write, which may be a built-in object, and returns it.
  */
-export const instrumentationHookNames = ['$g', '$r', '$s', '$w', '$t', '$b', powerHookName] as const
+export const instrumentationHookNames = [
+  ...(['$g', '$r', '$s', '$w', '$t', '$b'] as const),
+  powerHookName,
+  usingHookName,
+] as const
 
 /**
  * The additional guards of modules, libraries, and the services that import them.

@@ -31,7 +31,8 @@ export interface ProbeAccess {
 
 /** A place at which stepping can stop. */
 export interface ProbeSite {
-  readonly kind: 'enter' | 'statement' | 'condition' | 'iteration' | 'return' | 'catch'
+  /** A `disposal` is on the line of a `using` declaration, and runs at the end of its block. */
+  readonly kind: 'enter' | 'statement' | 'condition' | 'iteration' | 'return' | 'catch' | 'disposal'
   readonly line: number
   readonly endLine: number
   /** An index into {@link FileProbes.functions}. */

@@ -16,3 +16,20 @@ export const sdkDeclarations = {
   'websockets.d.ts': files['./websockets.d.ts']!,
   'node.d.ts': files['./node.d.ts']!,
 }
+
+/** The package exports this file only as types, so an ordinary import cannot reach it. */
+const [temporal] = Object.values(
+  import.meta.glob<string>('../../../node_modules/temporal-spec/global.d.ts', {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+    exhaustive: true,
+  }),
+)
+
+/** The declarations for the app's own compiler, whose standard library is older than Node.js 26. */
+export const editorDeclarations = {
+  ...sdkDeclarations,
+  'editor-builtins.d.ts': files['./editor-builtins.d.ts']!,
+  'temporal.d.ts': temporal!,
+}

@@ -17,6 +17,8 @@ type RunTimer = number & {
   /** Restarts the delay, unless the timer was cleared. */
   refresh(): RunTimer
   close(): RunTimer
+  /** Clears the timer. */
+  [Symbol.dispose](): void
 }
 declare namespace NodeJS {
   type Timeout = RunTimer
@@ -202,6 +204,29 @@ declare class URL {
   toString(): string
   toJSON(): string
 }
+type URLPatternPart =
+  'protocol' | 'username' | 'password' | 'hostname' | 'port' | 'pathname' | 'search' | 'hash'
+type URLPatternInput = string | Partial<Record<URLPatternPart | 'baseURL', string>>
+type URLPatternResult = { inputs: URLPatternInput[] } & Record<
+  URLPatternPart,
+  { input: string; groups: Record<string, string | undefined> }
+>
+/** Matches URLs against a pattern such as `{ pathname: '/orders/:id' }`. */
+declare class URLPattern {
+  constructor(pattern?: URLPatternInput, options?: { ignoreCase?: boolean })
+  constructor(pattern: string, base: string, options?: { ignoreCase?: boolean })
+  readonly protocol: string
+  readonly username: string
+  readonly password: string
+  readonly hostname: string
+  readonly port: string
+  readonly pathname: string
+  readonly search: string
+  readonly hash: string
+  readonly hasRegExpGroups: boolean
+  test(url?: URLPatternInput, base?: string): boolean
+  exec(url?: URLPatternInput, base?: string): URLPatternResult | null
+}
 declare class URLSearchParams {
   constructor(
     from?:
@@ -250,6 +275,7 @@ declare class Blob {
   bytes(): Promise<Uint8Array<ArrayBuffer>>
   arrayBuffer(): Promise<ArrayBuffer>
   stream(): ReadableStream
+  textStream(): ReadableStream<string>
 }
 declare class File extends Blob {
   constructor(
@@ -387,6 +413,7 @@ interface HttpBody {
   readonly body: ReadableStream | null
   readonly bodyUsed: boolean
   text(): Promise<string>
+  textStream(): ReadableStream<string>
   json(): Promise<any>
   bytes(): Promise<Uint8Array<ArrayBuffer>>
   arrayBuffer(): Promise<ArrayBuffer>
@@ -512,12 +539,12 @@ declare class DOMException extends Error {
   readonly code: number
 }
 
-interface RegExpConstructor {
-  /** Escapes a string so that a regular expression matches it literally. */
-  escape(text: string): string
-}
-interface ErrorConstructor {
-  isError(value: unknown): value is Error
+interface JSON {
+  /** Returns an object that `JSON.stringify` writes as exactly this text. */
+  rawJSON(text: string): { readonly rawJSON: string }
+  isRawJSON(value: unknown): value is { readonly rawJSON: string }
+  /** `source` is the text of a primitive value, such as a number with too many digits. */
+  parse(text: string, reviver: (key: string, value: any, context: { source?: string }) => any): any
 }
 
 /** `exercises.ts` can import a unified diff, which evaluates to one edit per hunk. */

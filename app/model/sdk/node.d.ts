@@ -92,6 +92,8 @@ declare const process: {
   /** The `args` of the service in lab.ts start at index 2. */
   readonly argv: string[]
   readonly pid: number
+  /** Reads no file, because the variables of lab.ts are already set. */
+  loadEnvFile(path?: string): void
   /** Each write becomes one entry of the log. */
   readonly stdout: { write(text: string): boolean }
   readonly stderr: { write(text: string): boolean }
@@ -170,7 +172,10 @@ declare module 'node:events' {
       options?: { signal?: AbortSignal; close?: string[] },
     ): AsyncIterableIterator<any[]>
 
-    export { EventEmitter, on, once }
+    /** Calls `listener` once when the signal aborts, unless the result has been disposed of. */
+    function addAbortListener(signal: AbortSignal, listener: (event: Event) => unknown): Disposable
+
+    export { addAbortListener, EventEmitter, on, once }
   }
   export = EventEmitter
 }
@@ -232,6 +237,8 @@ declare module 'node:crypto' {
   ): void
   /** Returns a version 4 UUID that is derived from the run's seed. */
   function randomUUID(): string
+  /** Returns a version 7 UUID, which begins with the virtual time in milliseconds. */
+  function randomUUIDv7(): string
   /** Returns random bytes that are derived from the run's seed. */
   function randomBytes(size: number): Buffer
   /** Returns an integer that is at least 0 and less than `max`, derived from the run's seed. */
@@ -248,8 +255,12 @@ declare module 'node:crypto' {
 declare module 'node:async_hooks' {
   /** Holds a value that follows a chain of asynchronous operations within one instance. */
   class AsyncLocalStorage<Store> {
-    /** Returns the value of the enclosing `run` call, or undefined if there is none. */
+    constructor(options?: { defaultValue?: Store; name?: string })
+    readonly name: string
+    /** Returns the value of the enclosing `run` call, or the default value if there is none. */
     getStore(): Store | undefined
+    /** Sets the value until the result is disposed of, as by `using`. */
+    withScope(store: Store): Disposable & { dispose(): void }
     /** Calls `task`. The task and the operations that it starts can read `store`. */
     run<Result, Args extends unknown[]>(
       store: Store,
@@ -510,6 +521,7 @@ declare module 'node:querystring' {
 declare module 'node:url' {
   const URL: new (url: string, base?: string | URL) => URL
   const URLSearchParams: new (query?: string | Record<string, string>) => URLSearchParams
+  const URLPattern: new (pattern?: URLPatternInput, base?: string) => URLPattern
   function parse(url: string, parsesQuery?: boolean): Record<string, any>
   function format(url: object): string
 }
@@ -558,6 +570,17 @@ declare module 'url' {
 declare module 'util' {
   export * from 'node:util'
 }
+declare module 'node:stream/consumers' {
+  function arrayBuffer(stream: AsyncIterable<unknown>): Promise<ArrayBuffer>
+  function blob(stream: AsyncIterable<unknown>): Promise<Blob>
+  function buffer(stream: AsyncIterable<unknown>): Promise<Buffer>
+  function bytes(stream: AsyncIterable<unknown>): Promise<Uint8Array<ArrayBuffer>>
+  function json(stream: AsyncIterable<unknown>): Promise<unknown>
+  function text(stream: AsyncIterable<unknown>): Promise<string>
+}
+declare module 'stream/consumers' {
+  export * from 'node:stream/consumers'
+}
 // The package `readable-stream` implements these modules, and has no types.
 declare module 'node:stream'
 declare module 'node:stream/promises'
@@ -582,6 +605,8 @@ declare module '@hono/node-server' {
     address(): AddressInfo
     /** Refuses new connections. `onClose` runs when the others and all WebSockets have ended. */
     close(onClose?: (error?: Error) => unknown): this
+    /** Closes the server, and resolves when its connections have ended. */
+    [Symbol.asyncDispose](): Promise<void>
     /** Closes the connections of the requests in flight, but no WebSockets. */
     closeAllConnections(): void
     /** Closes the keep-alive connections that have no request in flight. */

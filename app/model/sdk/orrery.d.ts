@@ -634,7 +634,10 @@ export interface ServiceSpec {
   restartAfterMs?: number
   /** @deprecated An unhandled error always crashes the instance, and `false` is refused. */
   crashOnUnhandledError?: boolean
-  /** The variables of `process.env`, such as `{ PORT: '3000' }`. Each value becomes a string. */
+  /**
+   * The variables of `process.env`, such as `{ PORT: '3000' }`. Each value becomes a string. `TZ`
+   * can only be UTC.
+   */
   env?: Readonly<Record<string, string | number | boolean>>
   /** The command-line arguments, which the service reads with `process.argv.slice(2)`. */
   args?: readonly string[]

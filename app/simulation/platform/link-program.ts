@@ -17,6 +17,7 @@ import type { Simulation } from '../engine/simulation.ts'
 import { type LoadedServiceModule, loadServiceModule } from './load-module.ts'
 import { builtinModuleFactories } from './modules/builtin-factories.ts'
 import { createLinkedBindings } from './modules/linked-guards.ts'
+import { refuseMissingExports } from './modules/missing-exports.ts'
 import type { BuiltinModuleContext, ModuleExports } from './modules/module-context.ts'
 
 interface LoadedUnit {
@@ -172,8 +173,11 @@ export async function runLinkedProgram(
   }
   const require = (specifier: string): ModuleExports => {
     if (files.has(specifier)) return requireFile(files.get(specifier)!)
-    if (!exportsBySpecifier.has(specifier))
-      exportsBySpecifier.set(specifier, instantiate(specifier))
+    if (!exportsBySpecifier.has(specifier)) {
+      const exports = instantiate(specifier)
+      refuseMissingExports(specifier, exports)
+      exportsBySpecifier.set(specifier, exports)
+    }
     return exportsBySpecifier.get(specifier)!
   }
   const context: BuiltinModuleContext = { sim, instance, getBinding, loadModule: require }
@@ -190,6 +194,15 @@ export async function runLinkedProgram(
   }
 }
 
+function createNamespace(specifier: string, exports: ModuleExports): object {
+  const namespace: ModuleExports = {}
+  // The module `stream` inherits some of its exports.
+  for (const name in exports) namespace[name] = exports[name]
+  namespace.default = exports
+  refuseMissingExports(specifier, namespace)
+  return namespace
+}
+
 function readExport(
   exports: ModuleExports,
   isCommonJs: boolean,
@@ -198,10 +211,16 @@ function readExport(
   file: string,
 ): unknown {
   // The default export of a CommonJS module is the whole module.
-  if (name === '*') return isCommonJs ? { ...exports, default: exports } : exports
+  if (name === '*') return isCommonJs ? createNamespace(from, exports) : exports
   if (name === 'default' && isCommonJs) return exports
-  if (isLearnerFile(from) ? Object.hasOwn(exports, name) : name in exports) return exports[name]
-  // A built-in module may lack an export that it has in Node.js.
+  if (isLearnerFile(from) ? Object.hasOwn(exports, name) : name in exports) {
+    try {
+      return exports[name]
+    } catch (refusal) {
+      throw Object.assign(refusal as Error, { file, line })
+    }
+  }
+  // An imitated package may lack an export that the real one has.
   const where = Object.hasOwn(builtinModuleFactories, from) ? ' in the simulation' : ''
   const message =
     name === 'default'

@@ -42,20 +42,20 @@ export function refuseMissingSettings(
   names: string,
   advice: string,
 ): void {
-  for (const name of names.split(' ')) {
+  for (const name of names.split(/\s+/)) {
     const refuse = (): never => refuseMember(owner, name, advice)
     Object.defineProperty(prototype, name, { configurable: true, get: refuse, set: refuse })
   }
 }
 
-/** Defines properties that throw when they are read. `names` is separated by spaces. */
+/** Defines properties that throw when they are read. `names` is separated by whitespace. */
 export function refuseMissingMembers(
   prototype: object,
   owner: string,
   names: string,
   advice: string,
 ): object {
-  for (const name of names.split(' ')) {
+  for (const name of names.split(/\s+/)) {
     Object.defineProperty(prototype, name, {
       configurable: true,
       get: () => refuseMember(owner, name, advice),

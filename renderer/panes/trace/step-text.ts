@@ -39,6 +39,7 @@ export function describeExecution(
     is: t('trace.is'),
     returns: t('trace.returns'),
     throws: t('trace.throws'),
+    disposes: t('trace.disposes'),
     noItems: t('trace.noItems'),
     buffered: t('trace.buffered'),
   }

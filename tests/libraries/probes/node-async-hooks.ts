@@ -1,7 +1,7 @@
 /** Fake timers do not propagate the context, so the probe depends only on the order of events. */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { setTimeout as delay } from 'node:timers/promises'
-import { fail, wait } from './support.ts'
+import { catchCode, fail, wait } from './support.ts'
 
 export async function probe() {
   const storage = new AsyncLocalStorage<string>()
@@ -60,7 +60,35 @@ export async function probe() {
   const bound = storage.run('bound', () => AsyncResource.bind(read))
   const resource = storage.run('resource', () => new AsyncResource('probe'))
   const snapshot = storage.run('snapshot', () => AsyncLocalStorage.snapshot())
+  const tenant = new AsyncLocalStorage<string | undefined>({ defaultValue: 'none', name: 'tenant' })
+  const useScopes = async (id: string) => {
+    const seen: unknown[] = []
+    try {
+      using _scope = tenant.withScope(id)
+      await wait(1)
+      seen.push(tenant.getStore())
+      await using _resource = {
+        async [Symbol.asyncDispose]() {
+          await wait(1)
+          seen.push(tenant.getStore())
+        },
+      }
+      await fail()
+    } catch {
+      seen.push(tenant.getStore())
+    }
+    const scope = tenant.withScope('manual')
+    scope.dispose()
+    return [
+      ...seen,
+      tenant.getStore(),
+      tenant.run('once', () => [scope.dispose(), tenant.getStore()]),
+    ]
+  }
   return {
+    options: [tenant.name, storage.name, tenant.getStore(), tenant.exit(() => tenant.getStore())],
+    invalid: catchCode(() => new AsyncLocalStorage(null as never)),
+    scopes: await Promise.all(['a', 'b'].map((id) => tenant.run('outer', useScopes, id))),
     concurrent: await Promise.all(['a', 'b'].map((id) => storage.run(id, follow))),
     generators: await stepThrough(),
     timeout: await new Promise((resolve) => {

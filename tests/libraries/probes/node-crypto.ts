@@ -41,6 +41,9 @@ export async function probe() {
   const dice = new Set(Array.from({ length: 500 }, () => randomInt(-2, 3)))
   return {
     immediate: await listImmediateOperations(),
+    uuidV7: /^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/.test(
+      crypto.randomUUIDv7(),
+    ),
     hashes: algorithms.map((name) => createHash(name).update('Grüße').digest('base64url')),
     hmacs: algorithms.map((name) =>
       keys.map((key) => createHmac(name, key).update('message').digest('hex').slice(0, 16)),

@@ -17,7 +17,20 @@ export async function probe() {
   const hadListeners = [orders.emit('placed', 2), orders.emit('shipped')]
   const failed = settle(once(orders, 'shipped'))
   orders.emit('error', new Error('lost'))
+  const [controller, aborts] = [new AbortController(), [] as unknown[]]
+  const listen = (name: string) =>
+    events.addAbortListener(controller.signal, ({ type, target }) =>
+      aborts.push([name, type, target === controller.signal]),
+    )
+  listen('early')
+  listen('removed')[Symbol.dispose]()
+  controller.abort()
+  listen('late')
+  listen('late and removed')[Symbol.dispose]()
+  aborts.push('synchronous')
+  await null
   return {
+    aborts,
     calls,
     hadListeners,
     awaited: [await next, await failed],

@@ -9,7 +9,13 @@ import type {
   ProbedScope,
   ProbeSite,
 } from '../../../app/model/protocol/step-probes.ts'
-import { type FunctionNode, forEachAstChild, isFunctionNode } from '../ast-traversal.ts'
+import {
+  type FunctionNode,
+  forEachAstChild,
+  isAwaitingLoop,
+  isFunctionNode,
+  isUsing,
+} from '../ast-traversal.ts'
 import type { ScopeAnalysis } from '../scopes.ts'
 import type { SourceFile } from '../source-file.ts'
 import { isDefinition, OperandPlan } from './plan-operands.ts'
@@ -65,6 +71,7 @@ export class ProbePlan {
   readonly #wrappers = new Map<AnyNode, ProbeWrapper>()
   readonly #frameWrappers = new Map<AnyNode, ProbeWrapper>()
   readonly #callFrames = new Map<AnyNode, string>()
+  readonly #disposalSteps = new Map<AnyNode, string>()
   /** Maps a statement to its outermost label, from which nothing may separate it. */
   readonly #labels = new Map<AnyNode, AnyNode>()
 
@@ -108,6 +115,11 @@ export class ProbePlan {
   getYieldWrapper(call: AnyNode): ProbeWrapper {
     const [hook, frame] = [this.#hook, this.#callFrames.get(call)]
     return { before: `${hook}.resume(${frame},yield ${hook}.suspend(${frame},`, after: '))' }
+  }
+
+  /** Returns an expression for the step in which the resource of a declarator is disposed of. */
+  formatDisposalStep(declarator: AnyNode): string {
+    return this.#disposalSteps.get(declarator)!
   }
 
   /** A later wrapper of the same node goes inside the earlier ones. */
@@ -240,6 +252,7 @@ export class ProbePlan {
         return true
       case 'VariableDeclaration':
         this.#visitDeclaration(node, parent, place)
+        if (isUsing(node)) this.#addDisposals(node, place)
         return true
       case 'ExpressionStatement':
         // The braces keep the statement apart from an earlier one that has no semicolon.
@@ -352,6 +365,15 @@ export class ProbePlan {
     this.#visitChildren(node, inner)
   }
 
+  #addDisposals({ declarations }: VariableDeclaration, place: Place): void {
+    for (const declarator of declarations) {
+      const { id } = declarator
+      const step = `{hooks:${this.#hook},scope:${place.scope},site:${this.#sites.length}}`
+      this.#disposalSteps.set(declarator, step)
+      this.#addSite('disposal', id, place, (plan) => plan.addPattern(id, 'parameter'))
+    }
+  }
+
   #visitFunction(node: FunctionNode, parent: AnyNode, outer: Place): void {
     const { lines } = this.#sourceFile
     const { body, params } = node
@@ -402,10 +424,8 @@ export class ProbePlan {
       plan.addQuoted(right)
       plan.addPattern(left, 'output')
     })
-    if (loop.type === 'ForOfStatement' && loop.await) {
-      this.#wrapValue(right, 'suspend', place.frame)
-      this.#wrap(body, 'try{', `}finally{${hook}.suspend(${place.frame})}`)
-    }
+    if (loop.type === 'ForOfStatement' && loop.await) this.#wrapValue(right, 'suspend', place.frame)
+    if (isAwaitingLoop(loop)) this.#wrap(body, 'try{', `}finally{${hook}.suspend(${place.frame})}`)
     this.#visitChildren(left, header)
     this.#visit(right, loop, header)
     this.#visit(body, loop, inner)

@@ -26,6 +26,7 @@ const clientObjects: readonly { has: readonly string[]; shows: readonly string[]
   { has: ['_events', 'release'], shows: [] },
   { has: ['finalized', 'env'], shows: [] },
 ]
+const temporalClassPattern = /^(Instant|Duration|ZonedDateTime|Plain\w+)$/
 const identifierPattern = /^[#A-Za-z_$][\w$]*$|^\d+$/
 
 function formatString(text: string, length: number): string {
@@ -112,6 +113,15 @@ function formatResponse(
   return `Response(${status}) { body: ${formatPreview(reader, contents.get('body'), length, path)}, … }`
 }
 
+/** Returns undefined for an object of another class with the same name. */
+function formatTemporal(object: object, name: string): string | undefined {
+  try {
+    return `${name} ${Reflect.get(Temporal, name).prototype.toJSON.call(object)}`
+  } catch {
+    return undefined
+  }
+}
+
 function formatSpecialObject(
   reader: ValueReader,
   path: readonly object[],
@@ -125,6 +135,7 @@ function formatSpecialObject(
   if (types.isPromise(object)) return 'Promise'
   if (types.isDate(object))
     return new Date(Date.prototype.getTime.call(object)).toJSON() ?? 'Invalid Date'
+  if (temporalClassPattern.test(name)) return formatTemporal(object, name)
   if (types.isRegExp(object)) {
     // The getter `flags` would read properties that lab code can replace.
     const read = (key: string): unknown => Reflect.get(RegExp.prototype, key, object)

@@ -34,6 +34,8 @@ export interface LiveFrame {
   outer: LiveFrame | null
   /** The statement that has begun and not ended, unless it is omitted from the recording. */
   open: LiveStatement | null
+  /** The statement whose error is leaving a block while its resources are disposed of. */
+  interrupted: LiveStatement | null
   lastStep: number
   lastSite: number
   lastScope: LiveScope | null

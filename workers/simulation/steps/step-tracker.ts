@@ -174,6 +174,7 @@ export class StepTracker {
       isRunning: false,
       outer: null,
       open: null,
+      interrupted: null,
       lastStep: parent?.lastStep ?? -1,
       lastSite: -1,
       lastScope: null,
@@ -186,6 +187,8 @@ export class StepTracker {
   #begin(scope: LiveScope, index: number): void {
     const { frame } = scope
     if (this.#current !== frame || frame.open !== null) this.#activate(frame)
+    const isDisposal = frame.file.probes.sites[index]!.kind === 'disposal'
+    frame.interrupted = isDisposal ? frame.open : null
     frame.open = null
     // After a crash, the code continues without any effect until its next await.
     if (this.sim === null || !frame.instance.alive) return
@@ -274,7 +277,8 @@ export class StepTracker {
     const { frame } = scope
     const statement = frame.open!
     this.#activate(frame)
-    frame.open = null
+    frame.open = frame.interrupted
+    frame.interrupted = null
     if (!frame.instance.alive || this.#hasSkipped) return
     const { site } = statement
     // A loop without items ends with a value, and its variables do not exist.

@@ -63,6 +63,9 @@ export class Blob {
   stream(): unknown {
     return new installedGlobals.Response(this).body
   }
+  textStream(): unknown {
+    return new installedGlobals.Response(this).textStream()
+  }
 }
 
 export class File extends Blob {

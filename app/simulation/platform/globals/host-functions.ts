@@ -10,6 +10,11 @@ export interface HostFunctions {
    * `changed` specifies a part to replace and its new value.
    */
   url(text: string, base?: string, changed?: readonly [part: string, value: string]): string | null
+  /**
+   * Takes the arguments of `new URLPattern` and of `exec` as JSON. Returns JSON with an `error`, or
+   * with a `value`: the match, or the parts of the pattern if there is no input.
+   */
+  urlPattern(pattern: string, input?: string): string
   /** Encodes text as UTF-8 into `into` and returns the number of bytes written. */
   encode(text: string, into: Uint8Array): number
   /** Creates a streaming decoder. Returns null for an unknown encoding. */
@@ -44,4 +49,10 @@ export interface HostTextDecoder {
 export const urlPartNames = [
   ...(['href', 'origin', 'protocol', 'username', 'password'] as const),
   ...(['host', 'hostname', 'port', 'pathname', 'search', 'hash'] as const),
+] as const
+
+/** The parts of a `URLPattern` and of its matches. */
+export const urlPatternPartNames = [
+  ...(['protocol', 'username', 'password', 'hostname', 'port'] as const),
+  ...(['pathname', 'search', 'hash'] as const),
 ] as const

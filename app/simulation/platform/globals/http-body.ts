@@ -13,7 +13,7 @@ import type {
 } from './streams/readable-state.ts'
 import { isStreamDisturbed, ReadableStream } from './streams/readable-stream.ts'
 import { createStateError } from './streams/stream-queue.ts'
-import { TransformStream } from './streams/transform-stream.ts'
+import { TextDecoderStream, TransformStream } from './streams/transform-stream.ts'
 import { toUint8Array } from './text-encoding.ts'
 import { URLSearchParams } from './url-search-params.ts'
 
@@ -239,6 +239,12 @@ export class HttpBodyOwner {
   }
   text(): Promise<string> {
     return this.#read(toText)
+  }
+  textStream(): ReadableStream {
+    const body = this.body ?? new BodyStream('')
+    if (this.bodyUsed || body.locked)
+      throw new TypeError('Body is unusable: Body has already been read')
+    return body.pipeThrough(new TextDecoderStream())
   }
   json(): Promise<unknown> {
     return this.#read((content) => JSON.parse(toText(content)))

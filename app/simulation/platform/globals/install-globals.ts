@@ -23,6 +23,7 @@ import { removeUnlistedBuiltins } from './language-allowlist.ts'
 import { installFixedLocale } from './locale.ts'
 import { installPortableBuiltins } from './portable-builtins.ts'
 import { installStackTraceFormatter } from './stack-traces.ts'
+import { installTemporal } from './temporal.ts'
 import { installWebGlobals } from './web-globals.ts'
 
 /** The active simulation. A realm runs one simulation at a time. */
@@ -164,6 +165,7 @@ export function installDeterministicGlobals(
   installFixedLocale()
   removeUnlistedBuiltins(realm)
   installDate(realm)
+  installTemporal(nowMs)
   Math.random = () => getRandom().float()
   installWebGlobals(realm, {
     platform,

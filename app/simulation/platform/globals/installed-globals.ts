@@ -8,6 +8,7 @@ export type ParsedUrl = Readonly<Record<(typeof urlPartNames)[number], string>>
 
 interface InstalledGlobals {
   readonly URL: new (text: string, base?: string) => ParsedUrl
+  readonly URLPattern: unknown
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly TextDecoder: new (
     encoding?: string,
@@ -16,7 +17,7 @@ interface InstalledGlobals {
     readonly encoding: string
     decode(bytes?: Uint8Array, options?: { stream: boolean }): string
   }
-  readonly Response: new (body: unknown) => { readonly body: unknown }
+  readonly Response: new (body: unknown) => { readonly body: unknown; textStream(): unknown }
   atob(text: string): string
   btoa(text: string): string
 }

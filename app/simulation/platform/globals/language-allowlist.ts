@@ -1,21 +1,18 @@
 /**
  * The allowlist of JavaScript built-ins. Unlisted built-ins are removed, so that a newer V8 cannot
- * introduce nondeterminism unnoticed. For example, `Temporal` would expose the real clock. A test
- * reports unlisted built-ins on every Node.js version.
+ * introduce nondeterminism unnoticed. For example, Electron has `Math.sumPrecise`, and Node.js
+ * 26 does not. A test reports the unlisted built-ins of Node.js.
  */
 
-/**
- * The allowed members of each object. A `?` suffix marks a member that some builds of
- * Electron lack. An `@@` prefix denotes a well-known symbol.
- */
+/** The allowed members of each object. An `@@` prefix denotes a well-known symbol. */
 const allowlist: Readonly<Record<string, string>> = {
   '': `
     AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array BigUint64Array
     Boolean DataView Date DisposableStack Error EvalError Float16Array Float32Array
     Float64Array Function Infinity Int16Array Int32Array Int8Array Iterator JSON Map Math NaN
     Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String
-    SuppressedError Symbol SyntaxError TypeError URIError Uint16Array Uint32Array Uint8Array
-    Uint8ClampedArray WeakMap WeakSet decodeURI decodeURIComponent encodeURI
+    SuppressedError Symbol SyntaxError Temporal TypeError URIError Uint16Array Uint32Array
+    Uint8Array Uint8ClampedArray WeakMap WeakSet decodeURI decodeURIComponent encodeURI
     encodeURIComponent escape globalThis isFinite isNaN parseFloat parseInt undefined unescape
   `,
   Array: '@@species from fromAsync isArray of',
@@ -48,20 +45,20 @@ const allowlist: Readonly<Record<string, string>> = {
     setHours setMilliseconds setMinutes setMonth setSeconds setTime setUTCDate setUTCFullYear
     setUTCHours setUTCMilliseconds setUTCMinutes setUTCMonth setUTCSeconds setYear
     toDateString toGMTString toISOString toJSON toLocaleDateString toLocaleString
-    toLocaleTimeString toString toTimeString toUTCString valueOf
+    toLocaleTimeString toString toTemporalInstant toTimeString toUTCString valueOf
   `,
   'DisposableStack.prototype': '@@dispose adopt defer dispose disposed move use',
   Error: 'captureStackTrace isError stackTraceLimit',
   'Error.prototype': 'toString',
   'Function.prototype': '@@hasInstance apply bind call toString',
-  Iterator: 'concat? from',
+  Iterator: 'concat from',
   'Iterator.prototype': `
     @@dispose @@iterator drop every filter find flatMap forEach map reduce some take toArray
   `,
   JSON: 'isRawJSON parse rawJSON stringify',
   Map: '@@species groupBy',
   'Map.prototype': `
-    @@iterator clear delete entries forEach get getOrInsert? getOrInsertComputed? has keys set
+    @@iterator clear delete entries forEach get getOrInsert getOrInsertComputed has keys set
     size values
   `,
   Math: `
@@ -118,9 +115,13 @@ const allowlist: Readonly<Record<string, string>> = {
     match matchAll replace search species split toPrimitive toStringTag unscopables
   `,
   'Symbol.prototype': '@@toPrimitive description toString valueOf',
-  Uint8Array: 'fromBase64? fromHex?',
-  'Uint8Array.prototype': 'setFromBase64? setFromHex? toBase64? toHex?',
-  'WeakMap.prototype': 'delete get getOrInsert? getOrInsertComputed? has set',
+  Temporal: `
+    Duration Instant Now PlainDate PlainDateTime PlainMonthDay PlainTime PlainYearMonth
+    ZonedDateTime
+  `,
+  Uint8Array: 'fromBase64 fromHex',
+  'Uint8Array.prototype': 'setFromBase64 setFromHex toBase64 toHex',
+  'WeakMap.prototype': 'delete get getOrInsert getOrInsertComputed has set',
   'WeakSet.prototype': 'add delete has',
 }
 
@@ -128,10 +129,8 @@ const allowlist: Readonly<Record<string, string>> = {
  * Built-ins that are removed deliberately, because they expose real time, scheduling, or the
  * locale, or let code escape the sandbox.
  */
-const denylist = `
-  WebAssembly Atomics SharedArrayBuffer WeakRef FinalizationRegistry Intl Temporal console eval
-  Date.prototype.toTemporalInstant
-`
+const denylist =
+  'WebAssembly Atomics SharedArrayBuffer WeakRef FinalizationRegistry Intl console eval'
 
 /** Standard properties of functions and prototypes, which are always allowed. */
 const standardProperties = new Set(
@@ -140,14 +139,11 @@ const standardProperties = new Set(
 )
 
 const splitNames = (text: string) => text.trim().split(/\s+/)
-/** Maps each allowed `Owner.name` to whether every Node.js version must have it. */
-const allowedNames = new Map<string, boolean>()
-for (const [owner, row] of Object.entries(allowlist)) {
-  for (const memberName of splitNames(row)) {
-    const name = owner === '' ? memberName : `${owner}.${memberName}`
-    allowedNames.set(name.replace('?', ''), !name.endsWith('?'))
-  }
-}
+const allowedNames = new Set(
+  Object.entries(allowlist).flatMap(([owner, row]) =>
+    splitNames(row).map((name) => (owner === '' ? name : `${owner}.${name}`)),
+  ),
+)
 
 interface Member {
   readonly name: string
@@ -189,15 +185,13 @@ export function removeUnlistedBuiltins(realm: object): void {
 }
 
 /**
- * Returns the built-ins that neither list mentions, and the required built-ins that are missing.
+ * Returns the built-ins that neither list mentions, and the allowed built-ins that are missing.
  */
 export function diffBuiltinsWithAllowlist(realm: object): { unknown: string[]; missing: string[] } {
   const names = listAllMembers(realm).map(({ name }) => name)
-  const listed = new Set([...allowedNames.keys(), ...splitNames(denylist)])
+  const listed = new Set([...allowedNames, ...splitNames(denylist)])
   return {
     unknown: names.filter((name) => !listed.has(name)),
-    missing: [...allowedNames]
-      .filter(([name, isRequired]) => isRequired && !names.includes(name))
-      .map(([name]) => name),
+    missing: [...allowedNames].filter((name) => !names.includes(name)),
   }
 }

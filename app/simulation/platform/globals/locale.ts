@@ -62,7 +62,7 @@ function createDateMethod(defaults: DefaultFields) {
   }
 }
 
-function replaceMethods(prototype: object, methods: object): void {
+export function replaceMethods(prototype: object, methods: object): void {
   for (const [name, value] of Object.entries(methods)) {
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true })
   }

@@ -36,7 +36,11 @@ function cloneValue(value: unknown, clones: Map<object, unknown>): unknown {
   if (value instanceof ArrayBuffer) return remember(value.slice(0))
   if (ArrayBuffer.isView(value)) return remember(cloneView(value, clones))
   if (value instanceof Error) return remember(cloneError(value, clones))
-  if (/^(Promise|WeakMap|WeakSet)$/.test(Object.prototype.toString.call(value).slice(8, -1))) {
+  if (
+    /^(Promise|WeakMap|WeakSet|URLPattern|Temporal\..*)$/.test(
+      Object.prototype.toString.call(value).slice(8, -1),
+    )
+  ) {
     throw createCloneError(Object.prototype.toString.call(value))
   }
   return Object.assign(remember({}), cloneFields(value, clones))

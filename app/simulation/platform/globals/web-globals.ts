@@ -12,6 +12,7 @@ import { CustomEvent, DOMException, Event, EventTarget } from './event-target.ts
 import { FormData } from './form-data.ts'
 import { Headers } from './headers.ts'
 import type { HostFunctions } from './host-functions.ts'
+import { refuseMissingGlobalMembers } from './missing-members.ts'
 import { assertCallbackArgument } from './node-errors.ts'
 import { Request } from './request.ts'
 import { Response } from './response.ts'
@@ -20,6 +21,7 @@ import { structuredClone } from './structured-clone.ts'
 import { CryptoKey, createSubtleCrypto, type ThreadPool } from './subtle-crypto.ts'
 import { createEncodingGlobals, toUint8Array } from './text-encoding.ts'
 import { createUrlClass } from './url.ts'
+import { createUrlPatternClass } from './url-pattern.ts'
 import { URLSearchParams } from './url-search-params.ts'
 
 export interface WebGlobalDependencies {
@@ -39,6 +41,7 @@ export function installWebGlobals(realm: object, dependencies: WebGlobalDependen
   setAbortTimeoutScheduler(scheduleTimeout)
   const globals = {
     URL: createUrlClass(platform),
+    URLPattern: createUrlPatternClass(platform),
     URLSearchParams,
     ...createEncodingGlobals(platform),
     Event,
@@ -70,6 +73,7 @@ export function installWebGlobals(realm: object, dependencies: WebGlobalDependen
     }),
     crypto: createCrypto(dependencies),
   }
+  refuseMissingGlobalMembers(globals.URL as object)
   for (const [name, value] of Object.entries(globals)) {
     // Libraries such as axios recognize an instance of a class by its tag.
     const { prototype } = value as { prototype: object }

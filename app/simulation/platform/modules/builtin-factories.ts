@@ -23,6 +23,7 @@ import { createProcessModule } from './process.ts'
 import { createRedisModule } from './redis/redis-module.ts'
 import { createClientHooksModule } from './sockets/client-hooks.ts'
 import { createStorageModule } from './storage.ts'
+import { createStreamConsumersModule } from './stream-consumers.ts'
 import { createStreamSupportModule } from './stream-support.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 import { refuseFeature } from './unsupported-api-errors.ts'
@@ -54,6 +55,7 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   process: createProcessModule,
   http: createHttpModule,
   https: createHttpsModule,
+  'stream/consumers': createStreamConsumersModule,
   'stream/promises': ({ loadModule }) => loadModule('stream').promises as object,
   'stream/web': () => ({ ...webStreamClasses }),
   os: createOsModule,

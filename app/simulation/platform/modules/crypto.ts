@@ -220,6 +220,11 @@ export function createCryptoModule(context: BuiltinModuleContext): object {
         : deliver(drawInteger(first, second), callback),
     randomFillSync,
     randomUUID: (): string => webcrypto.randomUUID(),
+    randomUUIDv7(): string {
+      // The time replaces the first 48 bits of a random UUID, whose variant bits are the same.
+      const time = Date.now().toString(16).padStart(12, '0')
+      return `${time.slice(0, 8)}-${time.slice(8)}-7${webcrypto.randomUUID().slice(15)}`
+    },
     getRandomValues: (into: ArrayBufferView): unknown => webcrypto.getRandomValues(into),
     // The wrapper keeps instances from sharing a function object.
     timingSafeEqual: (first: unknown, second: unknown): boolean => areBytesEqual(first, second),

@@ -14,9 +14,16 @@ const nativeMethods = ['compare', 'format', 'formatToParts', 'resolvedOptions', 
 const unsupportedNames =
   'DisplayNames DurationFormat Locale Segmenter getCanonicalLocales supportedValuesOf'.split(' ')
 
+function toDate(time: unknown = Date.now()): Date {
+  const tag = String(Object(time)[Symbol.toStringTag])
+  if (tag === 'Temporal.Instant') return new Date((time as Temporal.Instant).epochMilliseconds)
+  if (tag.startsWith('Temporal.'))
+    refuseFormat(`Intl.DateTimeFormat for a ${tag}`, 'Call toLocaleString() on the value.')
+  return new Date(Number(time))
+}
+
 function createDateTimeFormat(locales: Locales, given?: Intl.DateTimeFormatOptions): object {
   const options = resolveDateOptions(locales, given, 'any')
-  const toDate = (time: unknown = Date.now()): Date => new Date(Number(time))
   const refuseRange = (): never => refuseFormat('A range of dates', 'Format each date separately.')
   return {
     format: (time?: unknown) => formatDate(toDate(time), options),

@@ -7,6 +7,7 @@ import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
 import type { ReferenceRegistry } from '../../engine/metering/reference-registry.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { adoptStoreIfResumed } from '../globals/async-generators.ts'
+import { createUsingHook } from '../sdk/using-hook.ts'
 import {
   bindContext,
   type CapturedContext,
@@ -69,6 +70,16 @@ export function createLinkedBindings(
       asyncContext.line = line
       return value
     },
+    $$using: createUsingHook<CapturedContext>({
+      restore: resume,
+      save: (context) => {
+        context.store = asyncContext.store
+      },
+      setLine: (line) => {
+        if (line !== 0) asyncContext.line = line
+      },
+      countAwait: (awaited) => countAwait(bindThenable(awaited), asyncContext.line),
+    }),
     $k: bindThenable,
     $a: (values: unknown) => (Array.isArray(values) ? values.map(bindThenable) : values),
     $f: (task: Task) => {

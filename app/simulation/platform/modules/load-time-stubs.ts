@@ -1,5 +1,6 @@
 /** Provides the modules that bundled packages load but do not need in a simulated service. */
 
+import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { warnAtRunningCode } from '../report-refusal.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 import { createUnsupportedExports } from './unsupported-api-errors.ts'
@@ -38,14 +39,18 @@ export const createZlibModule = (): object => ({
   constants: {},
 })
 
+/** The variables come from lab.ts, so a service that has none probably misses those of its file. */
+export function warnIfEnvironmentIsEmpty({ service }: ServiceInstance, reader: string): void {
+  if (Object.keys(service.env ?? {}).length > 0) return
+  warnAtRunningCode(
+    `In the simulation, ${reader} reads no file. Set the variables in lab.ts, as in ${service.name}: { env: { PORT: '3000' } }.`,
+  )
+}
+
 /** Replaces `node:fs` for dotenv. The variables are already set, so its file is empty. */
-export const createEnvFileModule = ({ instance: { service } }: BuiltinModuleContext): object => ({
+export const createEnvFileModule = ({ instance }: BuiltinModuleContext): object => ({
   readFileSync(): string {
-    if (Object.keys(service.env ?? {}).length === 0) {
-      warnAtRunningCode(
-        `In the simulation, dotenv reads no file. Set the variables in lab.ts, as in ${service.name}: { env: { PORT: '3000' } }.`,
-      )
-    }
+    warnIfEnvironmentIsEmpty(instance, 'dotenv')
     return ''
   },
 })

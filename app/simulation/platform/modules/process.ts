@@ -1,12 +1,15 @@
 /** Implements `process` for one instance. No value comes from the machine. */
 
+import { findTimeZoneProblem } from '../../../model/lab/time-zone.ts'
 import type { LogLevelName } from '../../../model/trace/log-levels.ts'
 import { asyncContext } from '../../engine/async-context.ts'
 import { readVirtualClockUs } from '../globals/clock.ts'
 import { getHostFunctions } from '../globals/install-globals.ts'
 import { assertCallbackArgument } from '../globals/node-errors.ts'
+import { reportRefusal } from '../report-refusal.ts'
 import { createLogger } from '../sdk/log-and-metrics.ts'
 import { bindContext } from './bind-context.ts'
+import { warnIfEnvironmentIsEmpty } from './load-time-stubs.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 import { ProcessLifecycle } from './process-lifecycle.ts'
 
@@ -14,7 +17,13 @@ const nanosecondsPerSecond = 1_000_000_000n
 
 /** As in Node.js, an assigned value is converted to a string. */
 const createEnvironment = (variables: Record<string, string>): object =>
-  new Proxy(variables, { set: (target, name, value) => Reflect.set(target, name, `${value}`) })
+  new Proxy(variables, {
+    set(target, name, value) {
+      const problem = name === 'TZ' ? findTimeZoneProblem(`${value}`) : null
+      if (problem !== null) throw reportRefusal(new RangeError(`process.env.TZ ${problem}`))
+      return Reflect.set(target, name, `${value}`)
+    },
+  })
 
 /** Converts a level of pino, for which 30 is `info`. Text from another writer has no level. */
 function convertPinoLevel(level = 30): LogLevelName {
@@ -77,11 +86,15 @@ export function createProcessModule(context: BuiltinModuleContext): object {
     platform: 'linux',
     arch: 'x64',
     title: 'node',
+    argv0: 'node',
+    execPath: '/usr/local/bin/node',
     execArgv: [],
     version: 'v26.0.0',
     versions: { node: '26.0.0' },
+    release: { name: 'node' },
     pid: 1000 * instance.lane + instance.replica.incarnationCount,
     argv: ['node', `/${instance.program}.ts`, ...(instance.service.args ?? [])],
+    loadEnvFile: (): void => warnIfEnvironmentIsEmpty(instance, 'process.loadEnvFile()'),
     cwd: (): string => '/',
     stdout: createOutput(1),
     stderr: createOutput(2),

@@ -1,6 +1,6 @@
 /**
  * Implements `orrery:stream-support`, which gives the bundled `stream` the buffer size of Node.js
- * 24 and the conversions from and to web streams. The package chooses the names of the latter.
+ * and the conversions from and to web streams. The package chooses the names of the latter.
  */
 import { createNodeArgumentTypeError } from '../globals/node-errors.ts'
 import type { ReadableStreamDefaultController } from '../globals/streams/readable-state.ts'

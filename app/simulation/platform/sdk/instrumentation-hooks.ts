@@ -8,6 +8,7 @@ import type { Simulation } from '../../engine/simulation.ts'
 import { formatLine, locateLine } from '../../engine/source-locations.ts'
 import { exponentiate } from '../../math/power.ts'
 import { trackBuiltinWrite } from '../globals/builtin-isolation.ts'
+import { createUsingHook } from './using-hook.ts'
 
 const noop = () => {}
 
@@ -65,24 +66,25 @@ export function createInstanceInstrumentationHooks(
     }
     return Object.assign(new RangeError(message), { file, line })
   }
-  return {
-    $w: (awaited: unknown, line: number) => {
-      instance.line = line
-      if (!instance.alive) {
-        // The code does await this promise, so its rejection must not be reported as unhandled.
-        if (awaited instanceof Promise) awaited.catch(noop)
-        return new Promise(noop)
-      }
-      if (sim.observeError && awaited instanceof Promise) awaited.catch(sim.observeError)
-      const { awaits } = sim.budgets
-      if (++sim.awaits <= awaits) return awaited
-      if (sim.awaits === awaits + 1) {
-        // Report the loop only once per event.
-        sim.awaits = Number.POSITIVE_INFINITY
-        sim.uncaught(reportInfiniteLoop(line, `${groupDigits(awaits)} awaits`), instance)
-      }
+  const countAwait = (awaited: unknown, line: number): unknown => {
+    instance.line = line
+    if (!instance.alive) {
+      // The code does await this promise, so its rejection must not be reported as unhandled.
+      if (awaited instanceof Promise) awaited.catch(noop)
       return new Promise(noop)
-    },
+    }
+    if (sim.observeError && awaited instanceof Promise) awaited.catch(sim.observeError)
+    const { awaits } = sim.budgets
+    if (++sim.awaits <= awaits) return awaited
+    if (sim.awaits === awaits + 1) {
+      // Report the loop only once per event.
+      sim.awaits = Number.POSITIVE_INFINITY
+      sim.uncaught(reportInfiniteLoop(line, `${groupDigits(awaits)} awaits`), instance)
+    }
+    return new Promise(noop)
+  }
+  return {
+    $w: countAwait,
     $t: (line: number) => {
       const { turns } = sim.budgets
       if (++sim.turns <= turns) {
@@ -93,5 +95,13 @@ export function createInstanceInstrumentationHooks(
     },
     $b: trackBuiltinWrite,
     $$pow: exponentiate,
+    $$using: createUsingHook<number>({
+      restore: (request) => {
+        sim.request = request
+      },
+      save: noop,
+      setLine: noop,
+      countAwait,
+    }),
   }
 }

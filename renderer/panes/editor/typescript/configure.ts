@@ -3,7 +3,7 @@
 import * as monaco from 'monaco-editor/editor'
 import * as ts from 'monaco-editor/languages/features/typescript/register'
 import { compilerOptions } from '../../../../app/analysis/advice/compiler-options.ts'
-import { sdkDeclarations } from '../../../../app/model/sdk/declarations.ts'
+import { editorDeclarations } from '../../../../app/model/sdk/declarations.ts'
 import { startTypeChecking } from './diagnostics.ts'
 import { importCompletionProvider } from './import-completions.ts'
 import { startGeneratingProtoModules } from './proto-modules.ts'
@@ -18,7 +18,7 @@ export function configureTypeScript(): void {
     diagnostics: false,
     inlayHints: false,
   })
-  for (const [name, text] of Object.entries(sdkDeclarations))
+  for (const [name, text] of Object.entries(editorDeclarations))
     defaults.addExtraLib(text, `file:///node_modules/orrery/${name.replace('orrery', 'index')}`)
   monaco.languages.registerCompletionItemProvider('typescript', importCompletionProvider)
   startTypeChecking()

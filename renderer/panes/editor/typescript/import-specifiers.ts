@@ -18,6 +18,7 @@ const nodeModules = [
   'events',
   'http',
   'process',
+  'stream/consumers',
   'timers/promises',
 ]
 

@@ -150,6 +150,8 @@ export class TextEncoderStream extends TransformStream {
 
 export class TextDecoderStream extends TransformStream {
   readonly encoding: string
+  readonly fatal: boolean
+  readonly ignoreBOM: boolean
 
   constructor(encoding?: string, options?: { fatal?: boolean; ignoreBOM?: boolean }) {
     const decoder = new installedGlobals.TextDecoder(encoding, options)
@@ -162,5 +164,7 @@ export class TextDecoderStream extends TransformStream {
       flush: (controller) => emit(decoder.decode(), controller),
     })
     this.encoding = decoder.encoding
+    this.fatal = Boolean(options?.fatal)
+    this.ignoreBOM = Boolean(options?.ignoreBOM)
   }
 }

@@ -1,7 +1,6 @@
 /** Implements `node:http` and `node:https`, on which Express and axios run. */
 
 import { getReasonPhrase } from '../../../../model/trace/http-message-payloads.ts'
-import { refuseMissingMembers } from '../../report-refusal.ts'
 import { knownMethods, maxHeaderBytes } from '../../sdk/http-protocol-rules.ts'
 import { copyFunctions } from '../copy-functions.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
@@ -62,10 +61,6 @@ export function createHttpModule(context: BuiltinModuleContext): object {
     return createNodeServer(context, { Socket, IncomingMessage, ServerResponse }, args)
   }
   const exports = createClientExports('http:', { Agent: defineAgent(context), ClientRequest })
-  const missing =
-    'CloseEvent MessageEvent WebSocket isValidHeaderName isValidHeaderValue ' +
-    'setGlobalProxyFromEnv setMaxIdleHTTPParsers websocketMask websocketUnmask'
-  refuseMissingMembers(exports, "'node:http'", missing, 'Use createServer(), request(), or get().')
   return Object.assign(exports, {
     ClientRequest,
     IncomingMessage,

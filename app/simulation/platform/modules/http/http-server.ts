@@ -121,6 +121,10 @@ export function createHttpServer(
       isClosing = true
       return server
     },
+    [Symbol.asyncDispose]: (): Promise<void> =>
+      new Promise((resolve, reject) => {
+        server.close((error?: Error) => (error === undefined ? resolve() : reject(error)))
+      }),
     closeAllConnections(): void {
       if (instance.alive) processes.closeHttpConnections(instance, 'all')
     },

@@ -64,6 +64,7 @@ export const createUrlModule = () => ({
     'Use `new URL()`',
   ),
   URL: installedGlobals.URL,
+  URLPattern: installedGlobals.URLPattern,
   URLSearchParams,
   ...copyFunctions({ parse, format }),
 })

@@ -15,9 +15,6 @@ import { createUnsupportedError } from '../unsupported-api-errors.ts'
 type Task = (...args: unknown[]) => unknown
 
 const custom = Symbol.for('nodejs.util.promisify.custom')
-const missingMembers =
-  'aborted debuglog formatWithOptions getSystemErrorName MIMEType parseArgs parseEnv ' +
-  'stripVTControlCharacters styleText'
 const missingTypeTests =
   'isArgumentsObject isArrayBuffer isArrayBufferView isAsyncFunction isBigInt64Array ' +
   'isBigIntObject isBigUint64Array isBooleanObject isBoxedPrimitive isCryptoKey isEventTarget ' +
@@ -78,7 +75,7 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
       return new.target ? Reflect.construct(task, args) : task.apply(this, args)
     }
   }
-  const exports = {
+  return {
     deprecate,
     types: createTypeTests(),
     format: (...parts: unknown[]): string => formatMessage(parts),
@@ -99,10 +96,4 @@ export function createUtilModule({ getBinding, loadModule }: BuiltinModuleContex
     TextEncoder: installedGlobals.TextEncoder,
     TextDecoder: installedGlobals.TextDecoder,
   }
-  return refuseMissingMembers(
-    exports,
-    "'node:util'",
-    missingMembers,
-    'It has promisify, callbackify, deprecate, format, inspect, isDeepStrictEqual, and inherits.',
-  )
 }

@@ -102,7 +102,8 @@ export function describeObject(value: object): ObjectDescription {
   const ownTag: unknown = Reflect.get(value, Symbol.toStringTag)
   const tag = typeof ownTag === 'string' && !isEnumerable(value, Symbol.toStringTag) ? ownTag : ''
   const suffix = tag === '' || className?.includes(tag) ? '' : ` [${tag}]`
-  const name = (className ?? '[Object: null prototype]') + suffix
+  const isTemporal = tag === `Temporal.${className}`
+  const name = isTemporal ? tag : (className ?? '[Object: null prototype]') + suffix
   const keys = Reflect.ownKeys(value).filter((key) => isEnumerable(value, key))
   const withSize = (size: number): string => `${className}(${size})${suffix} `
 
