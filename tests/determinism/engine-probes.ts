@@ -58,6 +58,15 @@ const probes: Record<string, () => unknown> = {
   'comparisons in a sort': () =>
     [2, 5, 20, 63, 100, 300, 1_000, 5_000].map((length) => hashComparisons(length)),
   'comparisons in a typed array': () => [5, 300].map((length) => hashComparisons(length, true)),
+  Temporal: () => {
+    const night = Temporal.ZonedDateTime.from('2026-03-08T02:30[America/New_York]')
+    const span = night.until(night.add({ months: 13, nanoseconds: 7 }), { largestUnit: 'year' })
+    return [night, span, span.total({ unit: 'day', relativeTo: night }), night.weekOfYear]
+  },
+  'invalid Temporal date': () => Temporal.PlainDate.from('2026-02-30'),
+  'resource without a method': () => {
+    using _resource = untyped({})
+  },
   'reading from undefined': () => untyped().id,
   'writing to null': () => {
     untyped(null).id = 1

@@ -1,4 +1,4 @@
-/** Verifies that each global and each export of Node.js exists in a service or is refused by name. */
+/** Verifies that each global and export of Node.js exists in a service or is refused by name. */
 import { execFileSync } from 'node:child_process'
 import { isBuiltin } from 'node:module'
 import { afterAll, expect, test } from 'vitest'

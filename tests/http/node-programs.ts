@@ -10,6 +10,15 @@ interface NodeProgram {
 
 export const nodePrograms: readonly NodeProgram[] = [
   {
+    title: 'closes a server at the end of the block that uses it',
+    client: `import { createServer } from 'node:http'
+      const server = createServer().listen(0).on('close', () => console.log('closed'))
+      await new Promise((resolve) => server.once('listening', resolve))
+      { await using owned = server; console.log(server.listening) }
+      console.log(server.listening)
+      await attempt(() => server[Symbol.asyncDispose]())`,
+  },
+  {
     title: 'logged objects and errors',
     client: String.raw`
       class NotFoundError extends Error { status = 404 }

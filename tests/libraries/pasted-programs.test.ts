@@ -119,10 +119,13 @@ test.each([
   expect((await run({ 'app.js': '' }, { app: options })).result.error?.message).toContain(message)
 })
 
-test('warns that dotenv reads no file if a service has no env', async () => {
-  const { result } = await run({ 'app.js': "require('dotenv').config()" })
-  expect(result.remarks).toMatchObject([{ line: 1, message: expect.stringContaining('env: {') }])
-})
+test.each(["require('dotenv').config()", 'process.loadEnvFile()'])(
+  'warns that %s reads no file if a service has no env',
+  async (code) => {
+    const { result } = await run({ 'app.js': code })
+    expect(result.remarks).toMatchObject([{ line: 1, message: expect.stringContaining('env: {') }])
+  },
+)
 
 test('the env of a service takes precedence over that of the lab', async () => {
   const files = { 'app.js': 'console.log([process.env.A, process.env.B])' }
