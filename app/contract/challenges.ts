@@ -15,6 +15,7 @@ import {
   codeFileNameSchema,
   createTitledObjectSchema,
   createUnvalidatedSchema,
+  editBaseHashSchema,
   faultSchema,
   labIdSchema,
   seedSchema,
@@ -185,7 +186,7 @@ export const challengeMethods = {
     says: 'Returns the highest passed stage of a challenge, and the stored estimates and results, oldest first. The results of boards are separate from those of code.',
   },
   saveEstimate: {
-    params: z.strictObject({ ...stageKey, ...capacity }),
+    params: z.strictObject({ ...stageKey, ...capacity, baseHash: editBaseHashSchema }),
     result: z.object({}),
     says: 'Saves the user’s estimate of the busy cores, the busy databases, and the monthly bill for a stage.',
   },

@@ -13,6 +13,7 @@ import {
 import type { ApiResponse } from './client.ts'
 import { createOrreryError, toApiFailure } from './errors.ts'
 import { findExceededSizeLimit } from './size-limits.ts'
+import { findWritingMethod } from './writing-methods.ts'
 
 export type EmitApiEvent = <E extends ApiEventName>(event: E, payload: ApiEventPayload<E>) => void
 
@@ -74,7 +75,12 @@ export function createApiDispatcher(): ApiDispatcher {
           call: async (method, params) => {
             // Queued notices are sent on the first call, which shows that the window is listening.
             for (const notice of queuedNotices.splice(0)) emit('notice', notice)
-            return dispatchCall(handlers, method, params, caller)
+            const response = await dispatchCall(handlers, method, params, caller)
+            // A change that the disk has rejected still applies, so a failure is announced too.
+            const kinds = findWritingMethod(method)?.kinds
+            if (kinds)
+              for (const other of [...emitters]) if (other !== emit) other('workSaved', { kinds })
+            return response
           },
           close: () => {
             emitters.delete(emit)

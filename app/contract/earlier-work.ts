@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { codeBackupSchema } from './code-backups.ts'
 import { diffHunksSchema } from './consent.ts'
+import { lessonAnswersSchema } from './study.ts'
 import { workspaceIdSchema } from './workspace-schema.ts'
 
 const earlierWork = createTitledObjectSchema('EarlierWork', {
@@ -10,7 +11,7 @@ const earlierWork = createTitledObjectSchema('EarlierWork', {
   /** The path of the files in the data folder. For a card, it is `cards.jsonl#<hash>`. */
   id: z.string(),
   /** `lab` is a backup of a custom lab's own files, and `card` the code of a custom card's run. */
-  kind: z.enum(['edits', 'answer', 'experiment', 'lab', 'card', 'note']),
+  kind: z.enum(['edits', 'answer', 'experiment', 'lab', 'card', 'note', 'predictions']),
   /** The variant, the exercise's title or ID, or the card's question, if it is known. */
   subject: z.string().optional(),
   /** Present for a backup. */
@@ -39,7 +40,7 @@ export const earlierWorkMethods = {
   listEarlierWork: {
     params: z.strictObject({ lab: labIdSchema.optional() }),
     result: z.object({ items: z.array(earlierWork) }),
-    says: 'Lists the stored edits, answers, drafts, and backups that the current version of a lab does not use. Without `lab`, it covers all labs, including those that no longer exist.',
+    says: 'Lists the stored edits, answers, predictions, drafts, and backups that the current version of a lab does not use. Without `lab`, it covers all labs, including those that no longer exist.',
   },
   readEarlierWork: {
     params: z.strictObject(workKey),
@@ -47,6 +48,8 @@ export const earlierWorkMethods = {
       files: z.record(z.string(), z.string()),
       /** The starting text of each file for which it is stored. */
       startingTexts: z.record(z.string(), z.string()),
+      /** For the kind `predictions`, the answers that the file holds, by question. */
+      answers: lessonAnswersSchema.optional(),
       /** The workspaces of the current lab, with the most suitable one first. */
       targets: z.array(copyTarget),
     }),

@@ -4,6 +4,7 @@ import { maxEstimateLength } from '../content/guide/parse-estimate.ts'
 import {
   createTitledObjectSchema,
   createUnvalidatedSchema,
+  editBaseHashSchema,
   labIdSchema,
 } from '../model/protocol/input-schemas.ts'
 import type { SqlQueryResult } from '../model/protocol/sql-query.ts'
@@ -55,7 +56,7 @@ export const guideMethods = {
     says: 'Returns the text of a guide, and the user’s answers and reading position.',
   },
   saveGuideRecord: {
-    params: z.strictObject({ record }),
+    params: z.strictObject({ record, baseHash: editBaseHashSchema }),
     result: guideSummarySchema,
     says: 'Saves an answer or the reading position, and returns the guide’s progress.',
   },

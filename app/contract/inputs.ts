@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import {
   createTitledObjectSchema,
+  editBaseHashSchema,
   faultSchema,
   labIdSchema,
   userInputSchema,
@@ -28,7 +29,7 @@ export const inputMethods = {
     says: 'Returns the inputs of all workspaces of a lab, including the removed ones.',
   },
   saveInput: {
-    params: z.strictObject({ saved: savedInput }),
+    params: z.strictObject({ saved: savedInput, baseHash: editBaseHashSchema }),
     result: z.object({}),
     says: 'Adds, changes, or removes an input. A run sends only the inputs in its own `faults`.',
   },

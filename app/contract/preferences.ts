@@ -1,5 +1,9 @@
 import { z } from 'zod'
-import { jsonSchema, runRequestFields } from '../model/protocol/input-schemas.ts'
+import {
+  editBaseHashSchema,
+  jsonSchema,
+  runRequestFields,
+} from '../model/protocol/input-schemas.ts'
 import { workspaceIdSchema } from './workspace-schema.ts'
 
 const theme = z.enum(['dark', 'light', 'system'])
@@ -51,8 +55,15 @@ export const preferencesSchema = z
   .meta({ title: 'Preferences' })
 export type Preferences = z.infer<typeof preferencesSchema>
 
-/** Changes one entry of a map, such as `['positions', 'retry']`. Null removes the entry. */
-const entryChange = z.strictObject({ path: z.array(z.string()).min(2).max(3), value: jsonSchema })
+/** Changes one value, such as `['positions', 'retry']`. Null removes it. */
+const entryChange = z.strictObject({
+  path: z.array(z.string()).min(1).max(3),
+  value: jsonSchema,
+  /** For a text that the user typed, the version that the edit started from. */
+  baseHash: editBaseHashSchema,
+  /** For a list, the items that it had. Only the difference is applied to the stored list. */
+  baseItems: z.array(z.string()).optional(),
+})
 export type PreferenceEntryChange = z.infer<typeof entryChange>
 
 export const preferenceMethods = {
@@ -72,6 +83,6 @@ export const preferenceMethods = {
       })
       .catchall(jsonSchema),
     result: preferencesSchema,
-    says: 'Merges the given keys into the preferences and returns the result. Null clears a key. Use `changedEntries` for a map, so that the entries of other windows stay.',
+    says: 'Merges the given keys into the preferences and returns the result. Null clears a key. Use `changedEntries` for a map or a list, so that the entries of other windows stay.',
   },
 }

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import {
   createTitledObjectSchema,
+  editBaseHashSchema,
   exerciseIdSchema,
   labIdSchema,
   revisionSchema,
@@ -150,14 +151,23 @@ export const studyMethods = {
     says: 'Removes a review that `addReview` has recorded.',
   },
   keepCard: {
-    params: card,
-    result: z.object({}),
-    says: 'Saves a custom card, replacing its earlier version or the card of the same lab that has the same question.',
+    params: z.strictObject({
+      card,
+      /** The version that the edit started from, or null for a new card. */
+      base: card.pick({ question: true, answer: true }).nullable(),
+    }),
+    result: z.object({ card }),
+    says: 'Saves a custom card, and returns it. A side that equals `base` keeps its stored text. Any other text that the card replaces, such as that of a card with the same question, is kept in a copy.',
   },
   removeCard: {
     params: z.strictObject({ lab: labIdSchema, question }),
     result: z.object({ card: card.nullable() }),
     says: 'Deletes a custom card and returns it so that the deletion can be undone.',
+  },
+  readAnswers: {
+    params: z.strictObject({ labs: z.array(labIdSchema).max(1_000) }),
+    result: z.object({ answers: z.record(z.string(), lessonAnswersSchema) }),
+    says: 'Returns the user’s answers to the predictions of these labs, by lab.',
   },
   saveAnswer: {
     params: z.strictObject({
@@ -165,6 +175,8 @@ export const studyMethods = {
       /** The text of the question. */
       question: answerText,
       answer: lessonAnswerSchema.nullable(),
+      /** The hash of the `said` that the answer replaces. */
+      baseHash: editBaseHashSchema,
     }),
     result: z.object({}),
     says: 'Saves the user’s answer to a question in a lesson. Null clears the answer.',

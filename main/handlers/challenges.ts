@@ -6,6 +6,7 @@ import type {
   challengeMethods,
   DesignResult,
 } from '../../app/contract/challenges.ts'
+import { formatCapacity } from '../../app/contract/compared-texts.ts'
 import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError, toApiFailure } from '../../app/contract/errors.ts'
@@ -60,7 +61,7 @@ export function listChallengeSummaries(
 
 export function createChallengeHandlers(
   designs: DesignService,
-  { challenges: records, boards }: StudyStore,
+  { challenges: records, boards, conflicts }: StudyStore,
   userFiles: UserFiles,
   labService: LabService,
 ): Pick<ApiHandlers, keyof typeof challengeMethods> {
@@ -100,9 +101,18 @@ export function createChallengeHandlers(
       await keepEarlierPasses(designs.requireStage(id)).catch(() => {})
       return records.read(id)
     },
-    saveEstimate: async (estimate) => {
-      designs.requireStage(estimate.challenge, estimate.stage)
-      await records.save({ kind: 'estimate', ...estimate, at: new Date().toISOString() })
+    saveEstimate: async ({ baseHash, ...estimate }) => {
+      const challenge = designs.requireStage(estimate.challenge, estimate.stage)
+      const stored = records.findEstimate(estimate)
+      const copied = conflicts.keepIfUnseen({
+        subject: { lab: getChallengeLabId(challenge), file: 'challenges.jsonl', kind: 'answer' },
+        baseHash,
+        stored: formatCapacity(stored),
+        changed: formatCapacity(estimate),
+        record: stored,
+      })
+      const at = new Date().toISOString()
+      await Promise.all([copied, records.save({ kind: 'estimate', ...estimate, at })])
       return {}
     },
     submitDesign: async (params, caller) => {

@@ -20,7 +20,7 @@ export function createEarlierWorkHandlers(
 ): Pick<ApiHandlers, keyof typeof earlierWorkMethods> {
   const { workspaces } = labService
   const { files } = sources
-  const finder = new EarlierWorkFinder(workspaces, sources)
+  const finder = new EarlierWorkFinder(workspaces, labService.study, sources)
 
   async function requireWork({ lab, id }: ApiParams<'readEarlierWork'>): Promise<FoundWork> {
     const work = (await finder.find(lab)).find(({ summary }) => summary.id === id)
@@ -70,6 +70,7 @@ export function createEarlierWorkHandlers(
       const work = await requireWork(params)
       const parent = await workspaces.find(params.lab)
       const texts = work.read()
+      if (work.answers) return { ...texts, answers: work.answers, targets: [] }
       return { ...texts, targets: parent ? await listCopyTargets(parent, work, texts.files) : [] }
     },
     copyEarlierWork: async (params) => {

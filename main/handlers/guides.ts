@@ -2,6 +2,7 @@ import { gradeQuestion } from '../../app/content/guide/grade-question.ts'
 import { formatGuideUrlHash } from '../../app/content/guide/guide-url.ts'
 import { findGuideHeading } from '../../app/content/guide/parse-guide.ts'
 import { blocksToPlainText } from '../../app/content/lesson/plain-text.ts'
+import { formatAttempts } from '../../app/contract/compared-texts.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type {
@@ -14,6 +15,7 @@ import { ExampleDatabases } from '../../app/simulation/supervisor/example-databa
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import type { LabRepository } from '../labs/lab-repository.ts'
 import type { LoadedGuide } from '../labs/read-guides.ts'
+import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { JsonLinesFile } from '../storage/jsonl-file.ts'
 
 const wordsPerMinute = 150
@@ -70,11 +72,10 @@ function summarizeGuide(guide: LoadedGuide, all: readonly GuideRecord[]): GuideS
 function keepCompleteAnswer(
   guide: LoadedGuide,
   answer: GuideAnswer,
-  file: JsonLinesFile<GuideRecord>,
+  stored: GuideAnswer | undefined,
 ): GuideAnswer {
   const question = guide.questions.find(({ id }) => id === answer.question)
-  const stored = file.find(`${answer.guide} ${answer.question}`)
-  if (question === undefined || stored?.kind !== 'answer') return answer
+  if (question === undefined || stored === undefined) return answer
   const isComplete = (attempts?: string[]) => gradeQuestion(question, attempts).isComplete
   if (isComplete(answer.attempts)) return answer
   return {
@@ -85,7 +86,7 @@ function keepCompleteAnswer(
 
 export function createGuideHandlers(
   catalogue: LabRepository,
-  file: JsonLinesFile<GuideRecord>,
+  { guides: file, conflicts }: StudyStore,
   supervisor: Supervisor,
 ): Pick<ApiHandlers, keyof typeof guideMethods> {
   const databases = new ExampleDatabases(supervisor)
@@ -94,14 +95,26 @@ export function createGuideHandlers(
     if (guide === undefined) throw createOrreryError('not-found', `There is no guide named ${id}.`)
     return guide
   }
+  const saveAnswer = (guide: LoadedGuide, answer: GuideAnswer, baseHash?: string | null) => {
+    const found = file.find(`${answer.guide} ${answer.question}`)
+    const stored = found?.kind === 'answer' ? found : undefined
+    const copied = conflicts.keepIfUnseen({
+      subject: { lab: guide.lab, file: 'guides.jsonl', kind: 'answer' },
+      baseHash,
+      stored: formatAttempts(stored),
+      changed: formatAttempts(answer),
+      record: stored,
+    })
+    return Promise.all([copied, file.add(keepCompleteAnswer(guide, answer, stored))])
+  }
   return {
     openGuide: ({ guide }) => ({
       markdown: findGuide(guide).markdown,
       records: file.all().filter((record) => record.guide === guide),
     }),
-    saveGuideRecord: async ({ record }) => {
+    saveGuideRecord: async ({ record, baseHash }) => {
       const guide = findGuide(record.guide)
-      await file.add(record.kind === 'answer' ? keepCompleteAnswer(guide, record, file) : record)
+      await (record.kind === 'answer' ? saveAnswer(guide, record, baseHash) : file.add(record))
       return summarizeGuide(guide, file.all())
     },
     queryGuide: async ({ guide, sql }) => {

@@ -13,7 +13,7 @@ export function createInputHandlers(
 ): Pick<ApiHandlers, keyof typeof inputMethods> {
   return {
     listInputs: ({ lab }) => ({ inputs: study.inputs.all().filter((it) => it.lab === lab) }),
-    saveInput: ({ saved }) => study.saveInput(saved).then(() => ({})),
+    saveInput: ({ saved, baseHash }) => study.saveInput(saved, baseHash).then(() => ({})),
     replaceCredentials: async ({ lab, input, ownValues }) => {
       const files = listStrings((await labService.lab(lab)).files.files)
       const isOwn = (value: string): boolean => ownValues.includes(value) || occursIn(files, value)

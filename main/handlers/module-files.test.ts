@@ -86,7 +86,10 @@ test('a replay, the history, and a card keep the modules of their run', async ()
   await client.keepPastRun({ run, title: 'A run', verdict: '', failed: false })
   const { text } = await client.replayText({ run })
   const card = { lab, question: 'Why?', answer: 'Because.' }
-  await client.keepCard({ ...card, run: { ...schedule, code, event: 1, check: 'c' } })
+  await client.keepCard({
+    card: { ...card, run: { ...schedule, code, event: 1, check: 'c' } },
+    base: null,
+  })
   await client.resetFile({ lab, file })
 
   const [past] = (await client.pastRuns({ lab })).runs

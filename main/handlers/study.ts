@@ -1,6 +1,6 @@
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import type { StudyCard, studyMethods } from '../../app/contract/study.ts'
-import { followCardEdits, isSameCustomCard } from '../../app/progress/study/custom-cards.ts'
+import { followCardEdits, planCardSave } from '../../app/progress/study/custom-cards.ts'
 import { packReviews } from '../../app/progress/study/review-table.ts'
 import { getStudyCardKey, isSameReview } from '../../app/progress/study/spaced-repetition.ts'
 import { isCardRunOutdated } from '../labs/card-runs.ts'
@@ -17,8 +17,8 @@ async function resolveCard({ study, workspaces }: LabService, card: StudyCard): 
 
 export const createStudyHandlers = (
   labService: LabService,
-  { cards, reviews, interviews }: StudyStore,
-  { files }: LabServiceOptions,
+  { cards, reviews, interviews, conflicts }: StudyStore,
+  { files, catalogue }: LabServiceOptions,
 ): Pick<ApiHandlers, keyof typeof studyMethods> => ({
   study: async () => {
     const { cards: reviewed, lines } = packReviews(reviews.all())
@@ -64,24 +64,50 @@ export const createStudyHandlers = (
     await reviews.remove((other) => isSameReview(other, review))
     return {}
   },
-  keepCard: async (card) => {
-    await cards.put(
-      card,
-      (stored) =>
-        isSameCustomCard(stored, card) || getStudyCardKey(stored) === getStudyCardKey(card),
-    )
-    return {}
+  keepCard: async ({ card: edited, base }) => {
+    const { card, replaced, unseen } = planCardSave(cards.all(), edited, base)
+    const subject = { lab: card.lab, file: 'cards.jsonl', kind: 'card' } as const
+    const isCard = (key: StudyCard | undefined) => (other: StudyCard) =>
+      key !== undefined && getStudyCardKey(other) === getStudyCardKey(key)
+    await Promise.all([
+      ...unseen.map((other) => conflicts.keep(subject, other)),
+      ...replaced.slice(1).map((other) => cards.remove(isCard(other))),
+      cards.put(card, isCard(replaced[0])),
+    ])
+    return { card }
   },
   removeCard: async (target) => {
     const key = getStudyCardKey(target)
     const card = await cards.remove((existing) => getStudyCardKey(existing) === key)
     return { card }
   },
-  saveAnswer: ({ lab, question, answer }) =>
+  readAnswers: async ({ labs }) => {
+    const entries = labs.map(async (id) => {
+      const lab = await catalogue.lab(id)
+      return [id, lab ? labService.study.readAnswers(lab) : {}]
+    })
+    return { answers: Object.fromEntries(await Promise.all(entries)) }
+  },
+  saveAnswer: async ({ lab: id, question, answer, baseHash }) => {
     // The run's outcome is saved right after the user's choice, so the two saves must stay in
     // order.
-    labService.runSerially(async () => {
-      labService.study.saveAnswer(await labService.lab(lab), question, answer)
-      return {}
-    }),
+    const { copied } = await labService.runSerially(async () => {
+      const lab = await labService.lab(id)
+      const stored = labService.study.readAnswers(lab)[question]
+      // A window that does not know of another window's answer can skip the question.
+      const isSkip = answer !== null && answer.said === null && answer.shown === null
+      if (isSkip && stored?.said) return {}
+      const copied = conflicts.keepIfUnseen({
+        subject: { lab: id, file: 'answers.json', kind: 'answer' },
+        baseHash,
+        stored: stored?.said ?? null,
+        changed: answer?.said ?? null,
+        record: { [id]: { [question]: stored } },
+      })
+      labService.study.saveAnswer(lab, question, answer)
+      return { copied }
+    })
+    await Promise.all([copied, files.flush()])
+    return {}
+  },
 })

@@ -83,7 +83,6 @@ export class CustomLabStore {
       copyPrefix: `${this.#getBinFolder(id)}.${file.replaceAll('/', '.')}`,
       onConflict: (copy) => this.#broadcast('fileConflict', { ...subject, copy }),
     })
-    this.#broadcast('fileSaved', subject)
   }
 
   /**

@@ -11,7 +11,7 @@ import {
 } from '../../app/contract/data-folder-paths.ts'
 import type { EarlierWork } from '../../app/contract/earlier-work.ts'
 import { parseStoredWorkspaceName } from '../../app/contract/released-workspace-names.ts'
-import type { StudyCard } from '../../app/contract/study.ts'
+import type { LessonAnswer, StudyCard } from '../../app/contract/study.ts'
 import type { WorkspaceSubject } from '../../app/contract/workspace-id.ts'
 import {
   expandSharedFileName,
@@ -25,6 +25,7 @@ import type { UserFiles } from '../storage/user-files.ts'
 import { isCardRunOutdated } from './card-runs.ts'
 import type { LabRepository } from './lab-repository.ts'
 import { isWholeWorkspace, locateBackup } from './restore-targets.ts'
+import type { StudyHistory } from './study-history.ts'
 import { openExerciseWorkspace, readAnswers } from './workspaces/answer-workspace.ts'
 import { filterFiles, type LabWorkspace } from './workspaces/lab-workspace.ts'
 import { canSaveFile, type Workspace } from './workspaces/workspace.ts'
@@ -38,6 +39,8 @@ export interface FoundWork {
   readonly isWhole: boolean
   /** The workspace that stores the files, unless they are in a backup or a card. */
   readonly workspace?: string
+  /** The answers to predictions that the file holds, by question. */
+  readonly answers?: Record<string, LessonAnswer>
   /** Throws `storage` if a backup cannot be read. */
   read(): { files: LabFileMap; startingTexts: LabFileMap }
 }
@@ -52,10 +55,12 @@ const kindsBySubject = { variant: 'edits', exercise: 'answer', experiment: 'expe
 
 export class EarlierWorkFinder {
   readonly #workspaces: WorkspaceResolver
+  readonly #history: StudyHistory
   readonly #sources: EarlierWorkSources
 
-  constructor(workspaces: WorkspaceResolver, sources: EarlierWorkSources) {
+  constructor(workspaces: WorkspaceResolver, history: StudyHistory, sources: EarlierWorkSources) {
     this.#workspaces = workspaces
+    this.#history = history
     this.#sources = sources
   }
 
@@ -63,8 +68,11 @@ export class EarlierWorkFinder {
   async find(onlyLab?: string): Promise<FoundWork[]> {
     const stored = this.#sources.files.listStoredWorkspaces()
     const cardsWithRuns = this.#sources.study.cards.all().filter(({ run }) => run !== undefined)
+    const answers = await this.#history.listEarlierAnswers(onlyLab)
+    const labs =
+      onlyLab === undefined ? this.#listLabs(stored, cardsWithRuns, answers.keys()) : [onlyLab]
     const found: FoundWork[] = []
-    for (const lab of onlyLab === undefined ? this.#listLabs(stored, cardsWithRuns) : [onlyLab]) {
+    for (const lab of labs) {
       const parent = await this.#workspaces.find(lab)
       // While a lab's definition has an error, its exercises are unknown.
       if (parent?.lab.own && (await this.#sources.catalogue.description(parent.lab)).problem)
@@ -74,6 +82,7 @@ export class EarlierWorkFinder {
       found.push(
         ...work.sort((a, b) => (b.summary.at ?? '').localeCompare(a.summary.at ?? '')),
         ...(parent === null ? await this.#findNote(lab) : []),
+        ...(answers.has(lab) ? [describeAnswers(lab, answers.get(lab)!)] : []),
         ...(await this.#findInCards(lab, parent, cardsWithRuns)),
         ...(await this.#findInBackups(lab, parent)),
       )
@@ -81,13 +90,18 @@ export class EarlierWorkFinder {
     return found
   }
 
-  #listLabs(stored: readonly string[], cards: readonly StudyCard[]): string[] {
+  #listLabs(
+    stored: readonly string[],
+    cards: readonly StudyCard[],
+    answered: Iterable<string>,
+  ): string[] {
     const { files } = this.#sources
     const all = new Set([
       ...stored.map(getLabOfWorkspace),
       ...files.listLabsWithUserContent(),
       ...files.backups.listLabs(),
       ...cards.map(({ lab }) => lab),
+      ...answered,
     ])
     return [...all].filter((lab) => labIdSchema.safeParse(lab).success).sort()
   }
@@ -210,6 +224,18 @@ export class EarlierWorkFinder {
     const summary: EarlierWork = { lab, id: `notes/${file}`, kind: 'note', at, files: [file] }
     const read = () => ({ files: { [file]: text }, startingTexts: {} })
     return [{ summary, origin: undefined, isWhole: false, read }]
+  }
+}
+
+function describeAnswers(lab: string, answers: Record<string, LessonAnswer>): FoundWork {
+  const file = 'answers.json'
+  const text = `${JSON.stringify({ [lab]: answers }, null, 2)}\n`
+  return {
+    summary: { lab, id: file, kind: 'predictions', files: [file] },
+    origin: undefined,
+    isWhole: false,
+    answers,
+    read: () => ({ files: { [file]: text }, startingTexts: {} }),
   }
 }
 

@@ -96,6 +96,17 @@ export class StudyHistory {
     return Object.keys(stored).length === 0 ? stored : this.#createResolver(lab).resolve(stored)
   }
 
+  /** Returns the answers to predictions that their lessons no longer have, by lab. */
+  async listEarlierAnswers(onlyLab?: string): Promise<Map<string, Record<string, LessonAnswer>>> {
+    const ids = this.#progress.listAnsweredLabs().filter((id) => id === (onlyLab ?? id))
+    const labs = ids.length === 0 ? [] : (await this.#catalogue.listLabs()).labs
+    const entries = ids.map((id) => {
+      const lab = labs.find((other) => other.id === id) ?? { id, note: { markdown: '' } }
+      return [id, this.#createResolver(lab).selectUnused(this.#progress.answers(id))] as const
+    })
+    return new Map(entries.filter(([, answers]) => Object.keys(answers).length > 0))
+  }
+
   async listMissedPredictions(): Promise<{ lab: string; question: string; correct: string }[]> {
     const { labs } = await this.#catalogue.listLabs()
     return labs
@@ -110,9 +121,6 @@ export class StudyHistory {
   /** Saves an answer in place of any answer to an earlier wording. Null removes them all. */
   saveAnswer(lab: LessonSource, question: string, answer: LessonAnswer | null): void {
     const stored = this.#progress.answers(lab.id)
-    // A window that does not know of another window's answer can skip the question.
-    const isSkip = answer !== null && answer.said === null && answer.shown === null
-    if (isSkip && this.readAnswers(lab)[question]?.said) return
     const { key, replaced } = this.#createResolver(lab).planSave(question, stored)
     this.#progress.saveAnswer(lab.id, key, answer)
     for (const oldKey of replaced) this.#progress.saveAnswer(lab.id, oldKey, null)

@@ -163,7 +163,7 @@ export class NotebookLibrary {
   ): { parts: Map<string, string>; similar: Notebook[] } {
     const readable = listReadableFiles(originals)
     const parts = new Map<string, string>()
-    const similar: Notebook[] = []
+    const similar: { record: Notebook; likelihood: number }[] = []
     const texts = new Set(readable.map(({ text }) => text))
     for (const record of this.list()) {
       const { notebook, name, isRemoved } = record
@@ -176,17 +176,21 @@ export class NotebookLibrary {
         )
       } else if (!existsSync(earlier ?? '')) {
         const files = this.copies.list(notebook).filter(({ text, isMissing }) => text && !isMissing)
+        if (files.length === 0) continue
+        // If every file is here unchanged, the opened notes replace no text.
+        if (files.every(({ text }) => texts.has(text))) {
+          parts.set(notebook, '')
+          continue
+        }
         // Removed notes return only as a whole, because their other files would enter exports.
         const needed = isRemoved ? files.length : Math.floor(files.length / 2) + 1
-        if (needed === 0) continue
-        const matches = [...findRenamedFiles(files, readable).values()]
-        const [hasSameName, isSimilar] = [name === openedName, matches.length >= needed]
-        const isUnchanged = matches.filter(({ text }) => texts.has(text)).length >= needed
-        if (isUnchanged || (hasSameName && isSimilar)) parts.set(notebook, '')
-        else if (!isRemoved && hasSameName) similar.unshift(record)
-        else if (!isRemoved && isSimilar) similar.push(record)
+        const isSimilar = findRenamedFiles(files, readable).size >= needed
+        const hasSameName = name === openedName
+        if (isRemoved ? hasSameName && isSimilar : hasSameName || isSimilar)
+          similar.push({ record, likelihood: 2 * Number(hasSameName) + Number(isSimilar) })
       }
     }
-    return { parts, similar }
+    similar.sort((a, b) => b.likelihood - a.likelihood)
+    return { parts, similar: similar.map(({ record }) => record) }
   }
 }

@@ -22,11 +22,11 @@ import {
 import { type AtomicWriter, listUnsavedChanges } from './atomic-writer.ts'
 import { backUpDamagedFile } from './backup-copies.ts'
 import { type CodeBackupCause, CodeBackupStore } from './code-backup-store.ts'
+import { ConflictCopies } from './conflict-copies.ts'
 import { isJsonObject, type JsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import { JsonObjectFile, type NotifyUser } from './json-file.ts'
 import { listNames } from './list-folder.ts'
-import { createRecordSaver, type SaveRecord } from './save-record.ts'
 import { TextFileStore } from './text-files.ts'
 
 type OpenedBoard = ApiResult<'openBoard'>
@@ -78,7 +78,7 @@ export class BoardStore {
   readonly #designs: JsonObjectFile
   readonly #texts: TextFileStore
   readonly #broadcast: EmitApiEvent
-  readonly #saveRecord: SaveRecord
+  readonly #conflicts: ConflictCopies
   /** The hash of each board as it was last opened or saved. */
   readonly #knownHashes = new Map<string, string | null>()
 
@@ -90,7 +90,7 @@ export class BoardStore {
   ) {
     this.#texts = new TextFileStore(writer, notify)
     this.#broadcast = broadcast
-    this.#saveRecord = createRecordSaver(folder, writer, broadcast)
+    this.#conflicts = new ConflictCopies(folder, writer, broadcast)
     this.#folder = folder
     this.#writer = writer
     this.#notify = notify
@@ -218,7 +218,7 @@ export class BoardStore {
     )
   }
 
-  saveAnswer(
+  async saveAnswer(
     challenge: string,
     key: string,
     text: string,
@@ -228,15 +228,14 @@ export class BoardStore {
     const answers = { ...(isJsonObject(entry.answers) && entry.answers), [key]: text }
     if (text === '') delete answers[key]
     const stored = this.readAnswers(challenge)[key] ?? null
-    return this.#saveRecord({
+    const copied = this.#conflicts.keepIfUnseen({
       subject: { lab: challengeLabPrefix + challenge, file: 'designs.json', kind: 'debrief' },
       baseHash,
       stored,
       changed: text || null,
-      formatStored: () =>
-        `${JSON.stringify({ [challenge]: { answers: { [key]: stored } } }, null, 2)}\n`,
-      write: () => this.#designs.change({ [challenge]: { ...entry, answers } }),
+      record: { [challenge]: { answers: { [key]: stored } } },
     })
+    await Promise.all([copied, this.#designs.change({ [challenge]: { ...entry, answers } })])
   }
 
   #readEntry(challenge: string): JsonObject {
@@ -287,7 +286,6 @@ export class BoardStore {
       },
     })
     await Promise.all([saved, savedHistory])
-    this.#broadcast('fileSaved', subject)
   }
 
   #readText(owner: BoardOwner, name: string, maxBytes: number): string {

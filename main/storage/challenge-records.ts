@@ -1,7 +1,7 @@
 /** Stores the estimates and results of design challenges in `challenges.jsonl`. */
 import path from 'node:path'
 import type { ApiResult } from '../../app/contract/api.ts'
-import type { ChallengeRecord } from '../../app/contract/challenges.ts'
+import type { CapacityEstimate, ChallengeRecord } from '../../app/contract/challenges.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { entryTypes } from './entry-types.ts'
 import type { NotifyUser } from './json-file.ts'
@@ -18,6 +18,13 @@ export class ChallengeRecordStore {
   /** Each stage keeps its latest estimate, and its latest pass and failure in each mode. */
   save(record: ChallengeRecord): Promise<void> {
     return this.#lines.add(record)
+  }
+
+  /** Returns undefined if there is none or the file cannot be read. */
+  findEstimate(key: { challenge: string; stage: number }): CapacityEstimate | undefined {
+    const record = { ...key, kind: 'estimate' } as ChallengeRecord
+    const found = this.#lines.find(entryTypes['challenges.jsonl'].getKey!(record))
+    return found?.kind === 'estimate' ? found : undefined
   }
 
   read(challenge: string): ApiResult<'challengeProgress'> {

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { z } from 'zod'
-import type { FileSavedEvent } from '../../app/contract/api.ts'
+import type { SavedFile } from '../../app/contract/api.ts'
+import { formatSavedInput } from '../../app/contract/compared-texts.ts'
 import type { CourseRecord } from '../../app/contract/courses.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
@@ -15,11 +16,11 @@ import type { FlashcardReview } from '../../app/progress/study/spaced-repetition
 import { AtomicWriter } from './atomic-writer.ts'
 import { BoardStore } from './board-store.ts'
 import { ChallengeRecordStore } from './challenge-records.ts'
+import { ConflictCopies } from './conflict-copies.ts'
 import { entryTypes, type JsonLinesEntryType } from './entry-types.ts'
 import type { NotifyUser } from './json-file.ts'
 import { JsonLinesFile } from './jsonl-file.ts'
 import { deleteNotesFromBackups, matchNotes } from './removed-notes.ts'
-import { createRecordSaver, type SaveRecord } from './save-record.ts'
 
 const notebookSource = z.object({ notebook: z.string(), location: z.string() })
 type NotebookSource = z.infer<typeof notebookSource>
@@ -45,10 +46,10 @@ export class StudyStore {
   readonly starterFolders: JsonLinesFile<StarterFolder>
   readonly boards: BoardStore
   readonly challenges: ChallengeRecordStore
+  readonly conflicts: ConflictCopies
 
   readonly #folder: string
   readonly #writer: AtomicWriter
-  readonly #saveRecord: SaveRecord
 
   constructor(
     folder: string,
@@ -60,7 +61,7 @@ export class StudyStore {
       new JsonLinesFile(path.join(folder, file), entryType, writer, notify)
     this.#folder = folder
     this.#writer = writer
-    this.#saveRecord = createRecordSaver(folder, writer, broadcast)
+    this.conflicts = new ConflictCopies(folder, writer, broadcast)
     this.boards = new BoardStore(folder, writer, notify, broadcast)
     this.challenges = new ChallengeRecordStore(folder, writer, notify)
     this.reviews = openFile('reviews.jsonl', entryTypes['reviews.jsonl'])
@@ -99,24 +100,32 @@ export class StudyStore {
   }
 
   /** Rewrites the file, so that it keeps no credential that the user has removed. */
-  saveInput(saved: SavedInput): Promise<void> {
-    return this.inputs.put(saved, ({ id }) => id === saved.id)
+  async saveInput(saved: SavedInput, baseHash?: string | null): Promise<void> {
+    const record = this.inputs.find(saved.id) ?? undefined
+    const copied = this.conflicts.keepIfUnseen({
+      subject: { lab: saved.lab, file: 'inputs.jsonl', kind: 'input' },
+      baseHash,
+      stored: formatSavedInput(record),
+      changed: formatSavedInput(saved),
+      record,
+    })
+    await Promise.all([copied, this.inputs.put(saved, ({ id }) => id === saved.id)])
   }
 
-  #saveWork<Value extends object>(
+  async #saveWork<Value extends object>(
     file: JsonLinesFile<Value>,
     type: JsonLinesEntryType<Value>,
     value: Value,
-    edit: { subject: FileSavedEvent; baseHash: string | null | undefined },
+    edit: { subject: SavedFile; baseHash: string | null | undefined },
   ): Promise<void> {
     const stored = file.find(type.getKey!(value))
-    return this.#saveRecord({
+    const copied = this.conflicts.keepIfUnseen({
       ...edit,
       stored: stored && type.formatWork!(stored),
       changed: type.formatWork!(value),
-      formatStored: () => `${JSON.stringify(stored)}\n`,
-      write: () => file.add(value),
+      record: stored,
     })
+    await Promise.all([copied, file.add(value)])
   }
 
   /** Deletes every stored version of a notebook, or of some of its files. */

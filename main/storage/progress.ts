@@ -141,6 +141,10 @@ export class ProgressFiles {
     return asObject(this.#exercises.all().get(key)) ?? {}
   }
 
+  listAnsweredLabs(): string[] {
+    return [...this.#answers.all().keys()]
+  }
+
   /** Returns the user's answers to a lesson's questions, by question text. */
   answers(lab: string): Record<string, LessonAnswer> {
     const existing = Object.entries(asObject(this.#answers.all().get(lab)) ?? {})

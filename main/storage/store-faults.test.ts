@@ -63,9 +63,7 @@ function openApp(folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-faults-')))
   )
   const reports: unknown[] = []
   const notify = (message: unknown): void => void reports.push(message)
-  const broadcast = (event: string, payload: unknown): void => {
-    if (event !== 'fileSaved') notify(payload)
-  }
+  const broadcast = (_: string, payload: unknown): void => notify(payload)
   return {
     folder,
     writer,

@@ -23,7 +23,7 @@ test('makes an edit visible immediately and persists it across a restart', async
   expect(files.isEdited('outbox')).toBe(true)
   await files.flush()
   await saved
-  expect(events).toEqual([['fileSaved', { lab: 'outbox', file: 'order.ts' }]])
+  expect(events).toEqual([])
   expect(readFileSync(dataPath('workspace', 'outbox', 'order.ts'), 'utf8')).toBe('mine')
   expect(open().isEdited('outbox')).toBe(true)
   expect(await open().edits('outbox')).toEqual({ 'order.ts': 'mine' })

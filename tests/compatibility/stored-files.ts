@@ -10,6 +10,7 @@ import { patternWorkspaceId } from '../../app/contract/workspace-id.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
+import { listPredictionItems } from '../../app/progress/ids/saved-answers.ts'
 import { unpackReviews } from '../../app/progress/study/review-table.ts'
 
 interface StoredFile {
@@ -133,11 +134,18 @@ async function expectHistory({ client, text }: StoredFile): Promise<void> {
 async function expectPredictions({ client, text }: StoredFile): Promise<void> {
   type Answers = Record<string, LessonAnswer>
   const listOutcomes = (answers: Answers): boolean[] =>
-    Object.values(answers).map(({ said, shown }) => said === shown)
+    Object.values(answers)
+      .flatMap(({ said, shown }) => (said === null ? [] : said === shown))
+      .sort()
   for (const [lab, stored] of parseEntries<Answers>(text)) {
     // The options appear in their current wording, but a wrong answer stays wrong.
-    const { answers } = await client.openLab({ lab })
-    expect(listOutcomes(answers)).toEqual(listOutcomes(stored))
+    const { answers, note } = await client.openLab({ lab })
+    const asked = listPredictionItems(note.markdown).map((item) => item.text)
+    const shown = Object.entries(answers).filter(([question]) => asked.includes(question))
+    const { items } = await client.listEarlierWork({ lab })
+    const id = items.find(({ kind }) => kind === 'predictions')?.id
+    const earlier = id === undefined ? {} : (await client.readEarlierWork({ lab, id })).answers
+    expect(listOutcomes({ ...Object.fromEntries(shown), ...earlier })).toEqual(listOutcomes(stored))
   }
 }
 

@@ -22,6 +22,9 @@ test('reads earlier work in each layout, and copies it into the lab', async ({ o
   writeFiles(orrery.dataFolder, {
     ...stored,
     [`${answer}/warehouse.ts`]: '// A removed service.\n',
+    'answers.json': JSON.stringify({
+      retry: { 'How often does it retry?': { said: 'Twice', shown: 'Once' } },
+    }),
     'workspace/removed-lab/api.ts': '// A removed lab.\n',
   })
   const read = (file: string) => readFileSync(path.join(orrery.dataFolder, file), 'utf8')
@@ -35,6 +38,10 @@ test('reads earlier work in each layout, and copies it into the lab', async ({ o
   }
 
   await button.click()
+  await dialog.getByText('Answers to predictions').click()
+  await expect(dialog.getByRole('region', { name: 'How often' })).toContainText(
+    'Your answer: Twice',
+  )
   await dialog.getByText(/^Answer to/).click()
   await expect(dialog.getByRole('region', { name: 'shop.ts' })).toContainText('reserve(order)')
   await expect(dialog.getByRole('status')).toContainText('warehouse.ts cannot be copied')

@@ -93,6 +93,14 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
   }
   await openExperiment(page, 'Why balance load', 'Write it')
   await panes.expectCode('// Your turn')
+  const guess = (shown: Page) => shown.getByRole('textbox', { name: 'Your guess' }).last()
+  await guess(page).fill('Fewer errors')
+  // The note leaves the window, and the reader looks at the position only after a pause.
+  const text = page.locator('.course-notes > article')
+  await text.evaluate((element) => element.scrollTo(0, element.scrollHeight))
+  await page.waitForTimeout(500)
+  await expect(page).toHaveURL(/why-balance-load$/)
+  await page.locator('.monaco-editor textarea, .monaco-editor .native-edit-context').first().focus()
   await expect(page.locator('.course-stage')).not.toContainText(/setHealthy\(server,\sfalse/)
 
   await runWith('setHelthy(server, false)')
@@ -135,6 +143,7 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
 
   await orrery.quit()
   const reopened = await orrery.open(address, { viewport })
+  await expect(guess(reopened)).toHaveValue('Fewer errors')
   await openExperiment(reopened, 'Why balance load', 'Write it')
   await new AppPageObject(reopened).expectCode(halfFix)
 })

@@ -1,8 +1,12 @@
 /** The learner's work survives a second tab, a stopped server, and a stray Undo. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { pathUrlHash } from '../../renderer/base/store/main-pages.ts'
+import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { answerFileChooser } from './choose-file.ts'
 import { expect, browserTest as test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -30,7 +34,11 @@ test('Undo takes back only a rating that was just given, and names it', async ({
   await expect.poll(() => read(orrery.dataFolder, 'reviews.jsonl')).toBe(earlier)
 })
 
-test('a rating and a card are saved when the server is back', async ({ page, orrery, watch }) => {
+test('a rating, a card, and code are saved when the server is back', async ({
+  page,
+  orrery,
+  watch,
+}) => {
   await page.goto(`${await orrery.start()}#retry`)
   await page.locator('[data-pane=note] p').first().selectText()
   await page.getByRole('button', { name: 'Make a card' }).click()
@@ -53,10 +61,30 @@ test('a rating and a card are saved when the server is back', async ({ page, orr
   await expect
     .poll(() => read(orrery.dataFolder, 'reviews.jsonl').match(/"grade":4/g))
     .toHaveLength(1)
+
+  // The file also changes on the disk in the meantime, which the tab's next page must report.
+  const panes = new AppPageObject(page)
+  await panes.showLayout('Explore')
+  await page.getByRole('tab', { name: 'Code', exact: true }).click()
+  await panes.focusEditor()
+  await page.waitForLoadState('networkidle')
+  await page.keyboard.insertText('// online\n')
+  const workspace = path.join(orrery.dataFolder, getWorkspaceFolder('retry'))
+  await expect.poll(() => read(workspace, 'shop.ts')).toContain('// online')
+  await orrery.stop()
+  writeFileSync(path.join(workspace, 'shop.ts'), '// external')
+  await page.keyboard.insertText('// offline\n')
+  await expect(panes.status).toContainText('Not saved')
+  await expect(page).toHaveURL(new RegExp(`^${await orrery.start()}`))
+  await expect(page.getByText(/the other version is in .*shop\.ts\.as-it-was-/)).toBeVisible()
+  expect(read(workspace, 'shop.ts')).toContain('// offline')
   watch.allow(/ERR_CONNECTION_REFUSED|WebSocket/)
 })
 
 test('a tab keeps what another tab has saved since it was opened', async ({ page, orrery }) => {
+  const card = { lab: 'retry', question: 'Why?', answer: 'Because.', source: '#/review' }
+  orrery.writePreferences({})
+  writeFileSync(path.join(orrery.dataFolder, 'cards.jsonl'), `${JSON.stringify(card)}\n`)
   const address = await orrery.start()
   const other = await page.context().newPage()
   const listPositions = () =>
@@ -66,13 +94,62 @@ test('a tab keeps what another tab has saved since it was opened', async ({ page
   await expect.poll(listPositions).toEqual(['retry'])
   await page.evaluate(() => location.assign('#caching'))
   await expect.poll(listPositions).toEqual(['retry', 'caching'])
+
+  const tabs = [page, other]
+  await test.step('both tabs choose questions for the interview', async () => {
+    for (const tab of tabs) await tab.evaluate((hash) => location.assign(hash), pathUrlHash)
+    await page.getByRole('checkbox', { name: 'URL shortener' }).check()
+    await other.getByRole('checkbox', { name: 'File sync' }).check()
+    await page.getByLabel('Interview date').fill('2999-05-04')
+    for (const tab of tabs) {
+      await expect(tab.locator('.plan-choices li :checked')).toHaveCount(2)
+      await expect(tab.getByLabel('Interview date')).toHaveValue('2999-05-04')
+    }
+  })
+
+  await test.step('both tabs edit a card', async () => {
+    const own = (tab: Page) => tab.getByRole('region', { name: 'Your cards' })
+    const save = (tab: Page) => tab.getByRole('button', { name: /^Save/ }).click()
+    const field = (tab: Page, name: string) => tab.getByRole('dialog').getByLabel(name)
+    const edit = (tab: Page) => own(tab).getByRole('button', { name: 'Edit card' }).click()
+    for (const tab of tabs) await tab.evaluate(() => location.assign('#/review'))
+    for (const tab of tabs) await edit(tab)
+    await field(page, 'Answer').fill('The answer of the first tab.')
+    await field(other, 'Question').fill('The question of the second tab?')
+    await save(other)
+    await expect(other.getByRole('dialog')).toHaveCount(0)
+    await expect(other.getByText('Your card has not been saved')).toHaveCount(0)
+    await save(page)
+    for (const tab of tabs) await expect(own(tab).getByRole('listitem')).toHaveText([/second tab/])
+    await expect.poll(() => read(orrery.dataFolder, 'cards.jsonl')).toMatch(/second tab.*first tab/)
+
+    for (const tab of tabs) await edit(tab)
+    await field(page, 'Question').fill('One wording?')
+    await field(other, 'Question').fill('Another wording?')
+    await save(page)
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+    await save(other)
+    await expect(own(page)).toContainText('Another wording?')
+    await expect(page.getByText(/^A card was also changed.*cards\.jsonl\.as-it-was/)).toBeVisible()
+  })
+
+  await test.step('the number of due cards is the same after a reload in a lab', async () => {
+    await other.evaluate(() => location.assign('#retry?layout=explore'))
+    await other.reload()
+    await expect(other.getByRole('img', { name: '1 card is due' })).toBeVisible()
+    await page.getByRole('button', { name: 'Review cards' }).click()
+    const card = page.getByRole('article', { name: 'Card' })
+    for (const key of ['Space', '3']) await card.press(key)
+    await expect(other.getByRole('img', { name: /due$/ })).toHaveCount(0)
+  })
 })
 
 test('a similar file of notes causes a question', async ({ page, orrery }, info) => {
   const checklist = '- Ask for the requirements first.\n- Estimate the reads and the writes.\n\n'
   await page.goto(await orrery.start())
   for (const name of ['chat', 'shortener']) {
-    const file = info.outputPath(`${name}.md`)
+    const file = info.outputPath(name, 'notes.md')
+    mkdirSync(path.dirname(file), { recursive: true })
     writeFileSync(file, `# ${name}\n\n${checklist}About ${name}.\n`)
     await page.evaluate(() => location.assign('#/'))
     await answerFileChooser(page, file, () => page.getByRole('button', { name: 'File…' }).click())
@@ -80,5 +157,5 @@ test('a similar file of notes causes a question', async ({ page, orrery }, info)
     await expect(page.getByRole('article')).toContainText(`About ${name}.`)
   }
   await page.evaluate(() => location.assign('#/'))
-  await expect(page.getByRole('link', { name: /(chat|shortener)\.md/ })).toHaveCount(2)
+  await expect(page.getByRole('link', { name: /notes\.md/ })).toHaveCount(2)
 })

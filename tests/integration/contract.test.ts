@@ -135,11 +135,11 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
   })
 
   test('saves, runs, and resets an edit', async () => {
-    const saved = next(client, 'fileSaved')
+    const saved = next(openWindow().client, 'workSaved')
     for (const text of ['// 1', '// 2', '// mine ✓']) {
       void client.saveFile({ lab: 'outbox', file: 'order.ts', text })
     }
-    expect(await saved).toEqual({ lab: 'outbox', file: 'order.ts' })
+    expect(await saved).toEqual({ kinds: ['lab'] })
     const onDisk = path.join(orrery.dataFolder, 'workspace/outbox/order.ts')
     expect(readFileSync(onDisk, 'utf8')).toBe('// mine ✓')
     const lab = await client.openLab({ lab: 'outbox' })

@@ -274,6 +274,18 @@ describe('a pass', () => {
   })
 })
 
+test('answers to predictions that the lesson no longer has are earlier work', async () => {
+  const answers = { 'Is it charged twice?': { said: 'Yes', shown: 'No' } }
+  const skipped = { 'What happens?': { said: null, shown: null } }
+  const stored = { [lab]: { ...answers, ...skipped }, removed: answers, skipped }
+  const { call } = openApp({ 'answers.json': JSON.stringify(stored) })
+  const { items } = await call('listEarlierWork', {})
+  expect(items).toMatchObject([lab, 'removed'].map((id) => ({ lab: id, kind: 'predictions' })))
+  const work = await call('readEarlierWork', { lab, id: items[0]!.id })
+  expect(work.answers).toEqual(answers)
+  expect(work.targets).toEqual([])
+})
+
 test('the hash of starting code never changes, because data folders contain it', () => {
   expect(hashCode(solution)).toMatchInlineSnapshot(`"47e38917b7596096"`)
 })

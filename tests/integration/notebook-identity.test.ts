@@ -49,9 +49,29 @@ test('a file that was only renamed needs no question', async () => {
 
 const prose = `# Gateways\n\n${quote} A message goes to the gateway of its receiver. An offline device reads its inbox when it returns.\n`
 
-test('a rewrapped file is the same file', async () => {
+test('a similar file with the same name causes a question, and both can be kept', async () => {
+  const { upload, id, listNames, followMarks } = await startWithUpload('notes.md', chat, quote)
+  const question = { name: 'notes.md', earlier: 'notes.md' }
+  expect(await upload('notes.md', shortener)).toEqual({ id, question })
+  await upload('notes.md', shortener, null)
+  expect(await listNames()).toEqual(['notes.md', 'notes.md'])
+  expect(await followMarks()).toEqual(['notes.md 0 Chat retry'])
+})
+
+test('a folder causes a question even if only one of its files differs', async () => {
+  const { api } = startSession({})
+  const upload = (name: string, text: string) => {
+    const texts = Object.entries({ 'a.md': '# A', 'b.md': '# B', 'notes.md': text })
+    const files = texts.map(([path, content]) => ({ path, bytes: Buffer.from(content) }))
+    return api.addNotebook({ source: { name, files } }, caller)
+  }
+  await upload('week1', chat)
+  expect((await upload('week2', shortener)).question).toEqual({ name: 'week2', earlier: 'week1' })
+})
+
+test('a rewrapped file keeps its work', async () => {
   const { upload, id, followMarks } = await startWithUpload('a.md', prose, quote)
-  expect(await upload('a.md', prose.replace(/([^\n]{25,40}) /g, '$1\n'))).toEqual({ id })
+  expect(await upload('a.md', prose.replace(/([^\n]{25,40}) /g, '$1\n'), id)).toEqual({ id })
   expect(await followMarks()).toEqual(['a.md 0 Gateways retry'])
 })
 

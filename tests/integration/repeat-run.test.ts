@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { createApiClient } from '../../app/contract/client.ts'
+import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import type { WorkspaceId } from '../../app/contract/workspace-id.ts'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
@@ -80,6 +80,7 @@ const root = createSuiteFolder('orrery-repeat-')
 const dataFolder = path.join(root, 'data')
 let backend: ReturnType<typeof startBackend>
 
+let client: ApiClient
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', (callback: () => void) => setTimeout(callback))
   writeFiles(path.join(root, 'patterns', lab), labFiles)
@@ -90,7 +91,8 @@ beforeAll(() => {
     patternsFolder: path.join(root, 'patterns'),
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
-  setRpcClient(createApiClient(connectInMemory(backend.host)))
+  client = createApiClient(connectInMemory(backend.host))
+  setRpcClient(client)
 })
 afterAll(() => backend.close())
 
@@ -232,7 +234,6 @@ test('a caller learns whether its run was superseded or refused', async () => {
 test('a hidden run stops when its signal aborts, and leaves other runs alone', async () => {
   await openLab({ lab, variant: 'naive' })
   const { spec, result } = await finish(startNextRun())
-  const client = getRpcClient()
   const started = vi.fn(client.startRun)
   const stopped = vi.fn(client.stopRun)
   setRpcClient({ ...client, on: client.on, startRun: started, stopRun: stopped })
@@ -254,7 +255,6 @@ test('a hidden run stops when its signal aborts, and leaves other runs alone', a
 })
 
 test('the first of two stored sets of edits for one variant is earlier work', async () => {
-  const client = getRpcClient()
   const edit = { file: 'front.ts', text: createService('second') }
   await client.saveFile({ lab, exercise: 'variant--naive', ...edit })
   const { workspaces } = await client.openLab({ lab })

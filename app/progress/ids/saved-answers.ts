@@ -57,6 +57,14 @@ export class SavedAnswerResolver {
     return Object.fromEntries(answers)
   }
 
+  /** Returns the choices for predictions that the lesson lacks, by their text if it is known. */
+  selectUnused(stored: AnswersByKey): AnswersByKey {
+    const findText = (key: string): string =>
+      this.#table.findLast(({ id, text }) => `{#${id}}` === key && text)?.text ?? key
+    const unused = Object.entries(stored).filter(([key, { said }]) => said && !this.#find(key))
+    return Object.fromEntries(unused.map(([key, answer]) => [findText(key), answer]))
+  }
+
   /** Returns the key for a new answer, and the older keys of the answers that it replaces. */
   planSave(question: string, stored: AnswersByKey): { key: string; replaced: string[] } {
     const item = this.#items.find(({ text }) => text === question) ?? this.#find(question)

@@ -1,9 +1,13 @@
 /** Holds the list of labs and applies changes of their summaries. */
+
 import type { LabCatalogue, LabSummary } from '../../../app/contract/api.ts'
 import { createStore } from '../../create-store.ts'
+import { readAfterChanges } from './held-saves.ts'
 import { isLabOpen, labStore } from './lab.ts'
+import { reuseEqualValues } from './reuse-equal-values.ts'
 import { getRpcClient } from './rpc-client-and-notices.ts'
 import { labSupportsSettings, resetSettingsForLab } from './run-settings.ts'
+import { watchSavedWork } from './watch-saved-work.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { getActiveDescription } from './workspaces.ts'
 
@@ -16,14 +20,24 @@ export const catalogueStore = createStore<{
   problem: null,
 })
 
-/** Loads the catalogue and subscribes to changes of its labs. */
+/** Loads the catalogue and follows its changes from then on. */
 export async function loadCatalogue(): Promise<void> {
   getRpcClient().on('labChanged', replaceSummary)
+  watchSavedWork({ kind: 'catalogue', reload: reloadCatalogue })
   try {
     catalogueStore.set({ catalogue: await getRpcClient().catalogue(), problem: null })
   } catch (error) {
     catalogueStore.set({ problem: error instanceof Error ? error.message : String(error) })
   }
+}
+
+export function reloadCatalogue(): Promise<void> {
+  return readAfterChanges('catalogue', getRpcClient().catalogue, (fresh) =>
+    catalogueStore.set(({ catalogue }) => ({
+      catalogue: reuseEqualValues(catalogue ?? fresh, fresh),
+      problem: null,
+    })),
+  )
 }
 
 function replaceSummary(summary: LabSummary): void {

@@ -48,9 +48,6 @@ export interface Experiment {
   readonly start: StartingCode | null
 }
 
-/** What the learner has guessed in this window, by the ID of the note. */
-export const guessStore = createStore<Record<string, string>>({})
-
 export const codeTabStore = createStore<{
   excerpt: CodeExcerptTarget | null
   suggestion: Suggestion | null

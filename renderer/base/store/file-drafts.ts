@@ -1,6 +1,6 @@
 /** Tracks unsaved text and the version of the file that each edit started from. */
 
-import { hashText } from '../../../app/analysis/formats/text-hash.ts'
+import { hashVersion } from '../../../app/contract/compared-texts.ts'
 import { OrreryError } from '../../../app/contract/errors.ts'
 import { holdSave, isConnectionLost } from './held-saves.ts'
 import { delayPageLeave } from './save-on-page-leave.ts'
@@ -24,18 +24,19 @@ interface FileState {
   touchedAt: number
 }
 
-/** Returns the hash of a text, or null for a file that does not exist. */
-function hashFileContent(text: string | null | undefined): string | null {
-  return text === null || text === undefined ? null : hashText(text)
-}
-
 /** The drafts of a set of files, each identified by a key. */
 export class FileDraftTracker {
   readonly #files = new Map<string, FileState>()
   readonly #inFlight = new Set<Promise<unknown>>()
+  readonly #onSaved: () => void
   #counter = 0
   /** The first failure has been reported. */
   readonly #flushAgain = (): Promise<void> => this.flush().catch(() => {})
+
+  /** `onSaved` is called when drafts have been saved, also by a retry. */
+  constructor(onSaved: () => void = () => {}) {
+    this.#onSaved = onSaved
+  }
 
   #file(key: string): FileState {
     let file = this.#files.get(key)
@@ -57,7 +58,7 @@ export class FileDraftTracker {
    * detects the conflict.
    */
   accept(key: string, text: string | null | undefined, readAt = this.#counter): boolean {
-    return this.acceptHash(key, hashFileContent(text), readAt)
+    return this.acceptHash(key, hashVersion(text), readAt)
   }
 
   acceptHash(key: string, hash: string | null, readAt = this.#counter): boolean {
@@ -108,6 +109,7 @@ export class FileDraftTracker {
         return request
       }),
     )
+    if (unsent.length > 0) this.#onSaved()
   }
 
   /** Resolves when the saves that are in flight now have succeeded or failed. */
@@ -118,7 +120,7 @@ export class FileDraftTracker {
   async #send(key: string): Promise<void> {
     const file = this.#file(key)
     const draft = file.unsent!
-    const hash = hashFileContent(draft.text)
+    const hash = hashVersion(draft.text)
     const baseHash = this.getBaseHash(key)
     file.unsent = null
     file.sentHash = hash

@@ -1,45 +1,25 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 
-import type { FileSavedEvent, LabContents } from '../../../app/contract/api.ts'
+import type { LabContents } from '../../../app/contract/api.ts'
 import { parseWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { withLabFiles } from './custom-lab-files.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, labStore } from './lab.ts'
 import { getRpcClient } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
-import {
-  codeDrafts,
-  discardDraftsOfRemovedServices,
-  flushPendingCodeEdits,
-  getFileDraftKey,
-} from './save-code.ts'
+import { codeDrafts, discardDraftsOfRemovedServices, getFileDraftKey } from './save-code.ts'
 import { noteDrafts } from './user-note.ts'
 import { type FileTextsByName, userVariant } from './variant-files.ts'
-import { reportSaveOutcomes, watchSavedWork } from './watch-saved-work.ts'
+import { watchSavedWork } from './watch-saved-work.ts'
 import { isVariantWorkspace, selectWorkspace, withWorkspaceEdits } from './workspaces.ts'
 
-/** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
+/** Reloads files when another window saves them or this one gets the focus. */
 export function watchExternalFileChanges(): void {
-  reportSaveOutcomes()
-  // The code's status must also return to "Saved".
-  getRpcClient().on('saveRecovered', () => void flushPendingCodeEdits())
-  watchSavedWork({
-    drafts: [codeDrafts, noteDrafts],
-    isDisplayed: ({ lab, kind = 'lab' }) =>
-      lab === labStore.get().id && ['lab', 'note'].includes(kind),
-    isOwnSave,
-    reload: reloadLabFiles,
-  })
+  watchSavedWork({ kind: 'lab', drafts: [codeDrafts, noteDrafts], reload: reloadLabFiles })
   getRpcClient().on('labChanged', ({ id, own }) => {
     // A custom lab's lesson, cards, errors, and starting code are derived from its files.
     if (own && id === labStore.get().id) void reloadLabFiles()
   })
-}
-
-function isOwnSave({ lab, file, kind }: FileSavedEvent): boolean {
-  if (kind === 'note') return noteDrafts.isSaving(lab)
-  const workspace = kind === 'lab' ? undefined : labStore.get().workspace
-  return codeDrafts.isSaving(getFileDraftKey(lab, file, workspace))
 }
 
 /** Reloads are numbered, so that a slow response cannot replace a newer one. */

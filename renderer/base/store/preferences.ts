@@ -5,11 +5,15 @@ import {
   starterLanguages,
 } from '../../../app/content/starters/starter-types.ts'
 import type { ApiParams } from '../../../app/contract/api.ts'
+import { hashVersion } from '../../../app/contract/compared-texts.ts'
 import type { LastLabState, PreferenceEntryChange } from '../../../app/contract/preferences.ts'
 import { createStore, useStore } from '../../create-store.ts'
-import { saveWhenConnected } from './held-saves.ts'
+import { readAfterChanges } from './held-saves.ts'
 import { type LabLayoutId, labLayoutIds } from './lab-layout.ts'
+import { reuseEqualValues } from './reuse-equal-values.ts'
 import { getRpcClient, showError } from './rpc-client-and-notices.ts'
+import { SaveTimer } from './save-timer.ts'
+import { watchSavedWork } from './watch-saved-work.ts'
 
 export type ColorTheme = 'dark' | 'light' | 'system'
 
@@ -65,6 +69,12 @@ export interface Preferences {
   postponed: Readonly<Record<string, number>>
   /** The hash of the code with which the learner last solved an experiment, by its section. */
   solvedExperiments: Readonly<Record<string, string>>
+  /** What the learner expected from an experiment, by its section. */
+  guesses: Readonly<Record<string, string>>
+  /** The text in the SQL console, by `<lab> <scope>`. */
+  queryTexts: Readonly<Record<string, string>>
+  /** Previous SQL queries, newest first. */
+  queryHistory: readonly string[]
   /** The number of hints that the learner has opened, by incident. */
   openedHints: Readonly<Record<string, number>>
   /** A local date such as `2026-05-04`. */
@@ -96,6 +106,9 @@ export const defaultPreferences: Preferences = {
   cardsADay: 20,
   postponed: {},
   solvedExperiments: {},
+  guesses: {},
+  queryTexts: {},
+  queryHistory: [],
   openedHints: {},
   interviewDate: null,
   skipsBasics: false,
@@ -120,6 +133,7 @@ export function usePreference<Key extends keyof Preferences>(key: Key): Preferen
 export function parseStoredPreferences(stored: ApiParams<'savePreferences'>): Preferences {
   const { layout } = stored
   const map = isRecord(layout) ? layout : {}
+  const queries = isRecord(stored.queries) ? stored.queries : {}
   const sizes: Record<string, number> = {}
   for (const [key, value] of Object.entries(isRecord(map.sizes) ? map.sizes : {})) {
     if (typeof value === 'number' && Number.isFinite(value) && value >= 0) sizes[key] = value
@@ -153,14 +167,15 @@ export function parseStoredPreferences(stored: ApiParams<'savePreferences'>): Pr
     solvedExperiments: Object.fromEntries(
       listEntries(stored.solvedExperiments).map(([id, hash]) => [id, isText(hash) ? hash : '']),
     ),
+    guesses: parseTexts(stored.guesses),
+    queryTexts: parseTexts(queries.texts),
+    queryHistory: parseList(queries.history),
     openedHints: Object.fromEntries(
       listEntries(stored.openedHints).map(([id, count]) => [id, isCount(count) ? count : 0]),
     ),
     interviewDate: isText(stored.interviewDate) ? stored.interviewDate : null,
     skipsBasics: stored.skipsBasics === true,
-    expectedQuestions: Array.isArray(stored.expectedQuestions)
-      ? [...new Set(stored.expectedQuestions.filter(isText))]
-      : [],
+    expectedQuestions: parseList(stored.expectedQuestions),
     studyDay: parseStudyDay(stored.studyDay),
   }
 }
@@ -175,6 +190,15 @@ const mapPaths = {
   postponed: ['postponed'],
   solvedExperiments: ['solvedExperiments'],
   openedHints: ['openedHints'],
+} as const
+
+/** Where each map of typed texts is stored. A conflict keeps both versions of such a text. */
+const textMapPaths = { guesses: ['guesses'], queryTexts: ['queries', 'texts'] } as const
+
+/** Where each list is stored. */
+const listPaths = {
+  expectedQuestions: ['expectedQuestions'],
+  queryHistory: ['queries', 'history'],
 } as const
 
 /** Returns the changed entries of a map. A removed entry has the value null. */
@@ -200,6 +224,16 @@ export function describeChanges(
       const map = name as keyof typeof mapPaths
       for (const [key, entry] of listChangedEntries(before[map], value as object))
         changedEntries.push({ path: [...mapPaths[map], key], value: entry })
+    } else if (name in textMapPaths) {
+      const map = name as keyof typeof textMapPaths
+      for (const [key, text] of listChangedEntries(before[map], value as object)) {
+        const baseHash = hashVersion(before[map][key])
+        changedEntries.push({ path: [...textMapPaths[map], key], value: text, baseHash })
+      }
+    } else if (name in listPaths) {
+      const list = name as keyof typeof listPaths
+      const baseItems = [...before[list]]
+      changedEntries.push({ path: [...listPaths[list]], value: value as Json, baseItems })
     } else values[name] = value as Json
   }
   return { ...values, changedEntries }
@@ -209,6 +243,14 @@ const isCount = (value: unknown): value is number => Number.isInteger(value) && 
 
 const listEntries = (value: unknown): [string, unknown][] =>
   Object.entries(isRecord(value) ? value : {})
+
+const parseTexts = (stored: unknown): Record<string, string> =>
+  Object.fromEntries(
+    listEntries(stored).flatMap(([key, text]) => (isText(text) ? [[key, text]] : [])),
+  )
+
+const parseList = (stored: unknown): string[] =>
+  Array.isArray(stored) ? [...new Set(stored.filter(isText))] : []
 
 /** Earlier releases stored only the position in the last lab, as `lastPlace`. */
 function parsePositions(stored: unknown, lastPlace: unknown): Preferences['positions'] {
@@ -240,8 +282,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-const saveAfterMs = 300
-let timer: ReturnType<typeof setTimeout> | undefined
+const saveTimer = new SaveTimer(flushPreferences)
 /** The preferences before the first unsaved change. */
 let saved = defaultPreferences
 let unsaved: Partial<Preferences> = {}
@@ -251,19 +292,36 @@ export function updatePreferences(change: Partial<Preferences>): void {
   if (Object.keys(unsaved).length === 0) saved = preferencesStore.get()
   unsaved = { ...unsaved, ...change }
   preferencesStore.set(change)
-  clearTimeout(timer)
-  timer = setTimeout(flushPreferences, saveAfterMs)
+  saveTimer.start()
 }
 
 /** Sends the unsaved changes. */
 export function flushPreferences(): void {
-  clearTimeout(timer)
+  saveTimer.cancel()
   if (Object.keys(unsaved).length === 0) return
   const changes = describeChanges(saved, unsaved)
   unsaved = {}
-  saveWhenConnected(() => getRpcClient().savePreferences(changes)).catch(showError)
+  getRpcClient().savePreferences(changes).catch(showError)
 }
 
+/** Loads the preferences, and follows the changes of other windows from then on. */
 export async function loadPreferences(): Promise<void> {
+  watchSavedWork({ kind: 'preferences', reload: reloadPreferences })
   preferencesStore.set(parseStoredPreferences(await getRpcClient().readPreferences()))
+}
+
+function reloadPreferences(): Promise<void> {
+  const read = async () => {
+    const stored = await getRpcClient().readPreferences()
+    // If this sends a change, the preferences are read again.
+    flushPreferences()
+    return parseStoredPreferences(stored)
+  }
+  return readAfterChanges('preferences', read, (stored) =>
+    preferencesStore.set((shown) => {
+      // Each window keeps its own layout and its own place in each lab.
+      const { sizes, positions, lastRuns, lastLab } = shown
+      return reuseEqualValues(shown, { ...stored, sizes, positions, lastRuns, lastLab, ...unsaved })
+    }),
+  )
 }

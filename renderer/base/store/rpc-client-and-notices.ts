@@ -1,19 +1,46 @@
 /** Holds the window's RPC client and its notices. */
 import { TextEncodingError } from '../../../app/analysis/formats/decode-text.ts'
+import type { ApiMethodName, ApiParams, ApiResult } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { OrreryError } from '../../../app/contract/errors.ts'
+import { findWritingMethod } from '../../../app/contract/writing-methods.ts'
 import { createStore } from '../../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { isConnectionLost, sendChange } from './held-saves.ts'
 
-let current: ApiClient | null = null
+type VersionedMethod = {
+  [M in ApiMethodName]: string extends keyof ApiParams<M>
+    ? never
+    : 'baseHash' extends keyof ApiParams<M>
+      ? M
+      : never
+}[ApiMethodName]
 
-/** Called once at startup, or by a test page. */
-export function setRpcClient(client: ApiClient): void {
-  current = client
+/** A window must name the version that it replaces wherever the contract accepts one. */
+export type WindowClient = Omit<ApiClient, VersionedMethod> & {
+  [M in VersionedMethod]: (
+    params: ApiParams<M> & { baseHash: string | null },
+  ) => Promise<ApiResult<M>>
 }
 
-/** Throws if the client has not been set. */
-export function getRpcClient(): ApiClient {
+let connected: ApiClient
+let current: WindowClient | null = null
+
+/** Called at startup, by a test page, and when the server has restarted. */
+export function setRpcClient(client: ApiClient): void {
+  connected = client
+  current = new Proxy(client, {
+    get: (_, name: ApiMethodName) => {
+      const method = findWritingMethod(name)
+      if (method?.rule !== 'change') return client[name]
+      // A held change goes to the newest client.
+      return (params: never) => sendChange<unknown>(method.kinds, () => connected[name](params))
+    },
+  })
+}
+
+/** Throws if the client has not been set. Its changes wait while the connection is lost. */
+export function getRpcClient(): WindowClient {
   if (!current) throw new Error('the window has no client yet')
   return current
 }
@@ -50,9 +77,12 @@ export function showNotice(
   })
 }
 
+/** The topic of the notices that are no longer true when the connection is back. */
+export const connectionTopic = 'connection'
+
 /** Shows a persistent notice for a failed call. */
 export function showError(error: unknown, topic = ''): void {
-  const options = { isPersistent: true, topic }
+  const options = { isPersistent: true, topic: isConnectionLost(error) ? connectionTopic : topic }
   if (error instanceof OrreryError && error.code === 'internal') console.error(error.detail)
   if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
   else if (error instanceof TextEncodingError) showNotice(error.message, options)

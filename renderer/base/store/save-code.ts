@@ -15,7 +15,7 @@ import { getWorkspace } from './workspace-kinds.ts'
 const saveNoticeTopic = 'save'
 
 /** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
-export const codeDrafts = new FileDraftTracker()
+export const codeDrafts = new FileDraftTracker(markSavedIfComplete)
 
 /** Identifies a file in {@link codeDrafts}. A custom lab's own files have no workspace. */
 export function getFileDraftKey(lab: string, file: string, workspace?: WorkspaceId): string {
@@ -91,10 +91,8 @@ function markSavedIfComplete(): void {
 /** Sends all unsaved edits. */
 export async function flushPendingCodeEdits(): Promise<void> {
   saveTimer.cancel()
-  if (!codeDrafts.hasUnsent()) return
   try {
     await codeDrafts.flush()
-    markSavedIfComplete()
   } catch (error) {
     // The failed text is retried on the next edit or manual save, unless newer text replaces it.
     labStore.set({ saving: 'failed' })

@@ -1,5 +1,6 @@
 /** Holds the inputs of the open lab, which are sent again in each run of their workspace. */
 
+import { formatSavedInput, hashVersion } from '../../../app/contract/compared-texts.ts'
 import type { SavedInput } from '../../../app/contract/inputs.ts'
 import { patternWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import {
@@ -10,7 +11,6 @@ import {
 } from '../../../app/model/protocol/input-settings.ts'
 import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
 import { createStore } from '../../create-store.ts'
-import { saveWhenConnected } from './held-saves.ts'
 import { labStore } from './lab.ts'
 import { getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { runSettingsStore } from './run-settings.ts'
@@ -94,10 +94,19 @@ function mergeInputs(changed: readonly SavedInput[]): void {
   }))
 }
 
-function write(lab: string, workspace: WorkspaceId, id: string, input: SavedInput['input']): void {
+/** `base` is the version that the user changed. It defaults to the one in the store. */
+function write(
+  lab: string,
+  workspace: WorkspaceId,
+  id: string,
+  input: SavedInput['input'],
+  base?: UserInput,
+): void {
+  const known = savedInputStore.get().inputs.find((it) => it.id === id)
+  const baseHash = hashVersion(formatSavedInput(base ? { input: base } : known))
   const saved = { id, at: new Date().toISOString(), lab, workspace, input }
   mergeInputs([saved])
-  saveWhenConnected(() => getRpcClient().saveInput({ saved })).catch(showError)
+  getRpcClient().saveInput({ saved, baseHash }).catch(showError)
 }
 
 /** Makes the saved inputs of a lab follow a service that has another name now. */
@@ -108,8 +117,8 @@ export function renameInputTarget(lab: string, from: string, to: string): void {
   }
 }
 
-function writeToWorkspace(id: string, input: SavedInput['input']): void {
-  write(labStore.get().id!, getInputWorkspace(), id, input)
+function writeToWorkspace(id: string, input: SavedInput['input'], base?: UserInput): void {
+  write(labStore.get().id!, getInputWorkspace(), id, input, base)
 }
 
 function writeTraffic(withoutTraffic: boolean): void {
@@ -127,7 +136,7 @@ function adoptOpenedInputs(): void {
 }
 
 /** Adds, changes, or removes an input. */
-export function saveInput(id: string, input: UserInput | null): void {
+export function saveInput(id: string, input: UserInput | null, base?: UserInput): void {
   if (isLiveRecordingOpen()) {
     const others = listActiveInputs().flatMap((it) => (it.id === id ? [] : it.input))
     if (input !== null) openedIds.set(input, id)
@@ -136,7 +145,7 @@ export function saveInput(id: string, input: UserInput | null): void {
     return
   }
   adoptOpenedInputs()
-  writeToWorkspace(id, input)
+  writeToWorkspace(id, input, base)
 }
 
 export function saveScenarioTraffic(isOn: boolean): void {

@@ -2,10 +2,13 @@
 
 import type { ParsedPredictionQuestion } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { getQuestionText } from '../../../app/content/lesson/prediction-questions.ts'
+import type { ApiResult } from '../../../app/contract/api.ts'
+import { hashVersion } from '../../../app/contract/compared-texts.ts'
 import type { LessonAnswer } from '../../../app/contract/study.ts'
-import { saveWhenConnected } from '../../base/store/held-saves.ts'
+import { readAfterChanges } from '../../base/store/held-saves.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
 import { createStore } from '../../create-store.ts'
 
 /** The user's answer and its verdict. Answers are identified by their text. */
@@ -47,6 +50,7 @@ export function recordPredictionAnswer(
   { isWaiting = false }: { isWaiting?: boolean } = {},
 ): void {
   const key = getQuestionKey(lab, question)
+  const before = predictionAnswerStore.get().answers.get(key)
   predictionAnswerStore.set(({ answers }) => {
     const others = [...answers].filter(([other]) => other !== key)
     const updated = new Map(answer === null ? others : [...others, [key, answer]])
@@ -56,8 +60,9 @@ export function recordPredictionAnswer(
     lab,
     question: getQuestionText(question),
     answer: answer && toSavedAnswer(answer),
+    baseHash: hashVersion(before && toSavedAnswer(before).said),
   }
-  saveWhenConnected(() => getRpcClient().saveAnswer(saved)).catch(showError)
+  getRpcClient().saveAnswer(saved).catch(showError)
 }
 
 /** Returns true if the question has been neither answered nor skipped. */
@@ -80,8 +85,12 @@ export function stopWaitingForLab(lab: string, question: ParsedPredictionQuestio
     predictionAnswerStore.set({ waiting: null })
 }
 
-/** Loads the saved answers whenever a lab opens. Call this once. */
-export function loadSavedAnswersOnLabOpen(): void {
+/** The labs whose answers are in the store. */
+const loadedLabs = new Set<string>()
+
+/** Loads the saved answers whenever a lab opens or another window answers. Call this once. */
+export function watchSavedAnswers(): void {
+  watchSavedWork({ kind: 'predictions', reload: reloadAnswers })
   let loadedLab: string | null = null
   labStore.subscribe(() => {
     const { contents } = labStore.get()
@@ -92,11 +101,32 @@ export function loadSavedAnswersOnLabOpen(): void {
 }
 
 export function addSavedAnswers(lab: string, stored: Readonly<Record<string, LessonAnswer>>): void {
+  loadedLabs.add(lab)
   const saved = Object.entries(stored).map(
     ([question, answer]) => [`${lab} ${question}`, fromSavedAnswer(answer)] as const,
   )
   // Answers in memory take precedence because they have more detail.
   predictionAnswerStore.set(({ answers }) => ({ answers: new Map([...saved, ...answers]) }))
+}
+
+function reloadAnswers(): Promise<void> {
+  const read = () => getRpcClient().readAnswers({ labs: [...loadedLabs] })
+  return readAfterChanges('predictions', read, replaceAnswers)
+}
+
+function replaceAnswers({ answers: stored }: ApiResult<'readAnswers'>): void {
+  const shown = predictionAnswerStore.get().answers
+  const answers = new Map([...shown].filter(([key]) => !(key.split(' ')[0]! in stored)))
+  for (const [lab, ofLab] of Object.entries(stored)) {
+    for (const [question, saved] of Object.entries(ofLab)) {
+      const key = `${lab} ${question}`
+      const known = shown.get(key)
+      // The answer in memory has more detail.
+      const isSame = known && JSON.stringify(toSavedAnswer(known)) === JSON.stringify(saved)
+      answers.set(key, isSame ? known : fromSavedAnswer(saved))
+    }
+  }
+  predictionAnswerStore.set({ answers })
 }
 
 function toSavedAnswer(answer: PredictionAnswer | 'passed'): LessonAnswer {

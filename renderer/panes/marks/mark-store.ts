@@ -51,11 +51,7 @@ export function followPassages(): void {
 export function useMarks(): readonly Mark[] {
   useEffect(() => {
     reload().catch(showError)
-    return watchSavedWork({
-      drafts: [drafts],
-      isDisplayed: ({ kind }) => kind === 'mark',
-      reload,
-    })
+    return watchSavedWork({ kind: 'marks', drafts: [drafts], reload })
   }, [])
   const marks = useStore(markStore, (state) => state.marks)
   return useMemo(() => [...marks.values()].filter(({ isRemoved }) => !isRemoved), [marks])

@@ -6,8 +6,8 @@ import { getCheckResultLabel, isCheckViolated } from '../../../app/model/protoco
 import { Button } from '../../base/controls/Button.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { type Experiment, guessStore } from '../../base/store/code-tab.ts'
-import { useStore } from '../../create-store.ts'
+import type { Experiment } from '../../base/store/code-tab.ts'
+import { usePreference } from '../../base/store/preferences.ts'
 import { openInTrace } from '../../workspace/stepping/stepping-store.ts'
 import { ChartChoiceContext } from '../instruments/charts/chart-choice.ts'
 import { MarkdownText } from '../lesson/MarkdownBlocks.tsx'
@@ -66,7 +66,7 @@ export function EditChanges(props: {
   const choice = useContext(ChartChoiceContext)
   const charts = useMemo(() => listExperimentCharts(contents, choice), [contents, choice])
   const suggestion = experiment?.suggestion
-  const guess = useStore(guessStore, (guesses) => guesses[suggestion?.noteId ?? '']?.trim())
+  const guess = usePreference('guesses')[suggestion?.noteId ?? '']?.trim()
   const lead = useMemo(
     () => chooseLeadResult(comparison, suggestion ?? {}, charts),
     [comparison, suggestion, charts],

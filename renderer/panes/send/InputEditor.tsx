@@ -19,7 +19,7 @@ import {
   toInputForm,
 } from '../../workspace/inputs/input-form.ts'
 import { getNextInputMs, sendInput } from '../../workspace/inputs/send-input.ts'
-import { sendStore, startNewInput } from '../../workspace/inputs/send-store.ts'
+import { getFormBase, sendStore, startNewInput } from '../../workspace/inputs/send-store.ts'
 
 interface InputEditorProps {
   readonly form: InputForm
@@ -44,7 +44,10 @@ export function InputEditor({ form, selected, examples, sendNow }: InputEditorPr
   const services = [form, ...forms].filter((it) => it.field === 'method').map(({ to }) => to)
   const isChanged = selected && JSON.stringify(form) !== JSON.stringify(toInputForm(selected.input))
   const change = (fields: Partial<InputForm>): void =>
-    sendStore.set({ form: { ...form, ...fields } })
+    sendStore.set((before) => ({
+      form: { ...form, ...fields },
+      formBase: before.form === null ? selected?.input : before.formBase,
+    }))
   const bind = (name: 'text' | 'body' | 'headers' | 'key' | 'messageId', label: string) => ({
     className: 'field',
     'aria-label': label,
@@ -65,7 +68,10 @@ export function InputEditor({ form, selected, examples, sendNow }: InputEditorPr
     const atMs = form.atMs ?? replaced?.input.atMs ?? getNextInputMs()
     if (typeof draft === 'string') setProblem(draft)
     else if (sendNow) sendNow(draft)
-    else setProblem(sendInput(draft, atMs, replaced?.id))
+    else
+      setProblem(
+        sendInput(draft, atMs, replaced && { ...replaced, input: getFormBase() ?? replaced.input }),
+      )
   }
   function pasteCurl(event: ClipboardEvent): void {
     const text = event.clipboardData.getData('text')

@@ -1,7 +1,6 @@
 /** Holds the options, progress, and result of a sweep. */
 
 import type { ApiEventPayload, ApiParams } from '../../../app/contract/api.ts'
-import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import { noInputs } from '../../../app/model/protocol/input-settings.ts'
 import type {
@@ -11,6 +10,7 @@ import type {
   SweepViolation,
 } from '../../../app/model/protocol/sweep-types.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
+import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { toApiParams, type WithSeparateInputs } from '../../base/store/run-request.ts'
@@ -81,7 +81,7 @@ export function resetSweep(): void {
   sweepStore.set(idleState)
 }
 
-let subscribedClient: ApiClient | null = null
+let subscribedClient: WindowClient | null = null
 
 function subscribeToSweeps(): void {
   if (subscribedClient === getRpcClient()) return

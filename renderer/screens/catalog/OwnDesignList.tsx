@@ -6,6 +6,7 @@ import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import {
   createOwnDesign,
@@ -22,7 +23,8 @@ export function OwnDesignList() {
   const { deleted, examples } = useStore(ownDesignsStore, (all) => all)
   const designs = useStore(catalogueStore, ({ catalogue }) => catalogue?.ownDesigns)
   const { subjects } = useSubjects()
-  useEffect(() => void loadOwnDesigns().catch(showError), [])
+  const version = useWorkVersion('board')
+  useEffect(() => void loadOwnDesigns().catch(showError), [version])
   return (
     <section className="own-designs" aria-label={t('model.yourDesigns')}>
       <header className="section-heading">

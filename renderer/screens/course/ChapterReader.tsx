@@ -14,7 +14,7 @@ import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
 import { useStableCallback } from '../../base/controls/use-stable-callback.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
-import { codeTabStore } from '../../base/store/code-tab.ts'
+import { codeTabStore, isCodeTabShown } from '../../base/store/code-tab.ts'
 import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { updatePreferences } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'
@@ -106,9 +106,10 @@ export function ChapterReader({ course, chapter, lessons, section }: ChapterRead
   }
   const holdNote = useNoteScroll(area, current, (index, isJump, isCurrentVisible) => {
     // Scrolling must not take away the code that the learner is changing.
-    const isTrying =
-      editorPositionStore.get().focused || codeTabStore.get().suggestion || cue.setsParameter
-    if (isTrying && isCurrentVisible) return
+    const { suggestion, mode } = codeTabStore.get()
+    const isWriting = suggestion !== null && mode !== 'diff'
+    if (isCodeTabShown() && (isWriting || editorPositionStore.get().focused)) return
+    if ((suggestion || cue.setsParameter) && isCurrentVisible) return
     markPassed(isJump && index > current ? current + 1 : index)
     setAtPractice(false)
     setCurrent(index)

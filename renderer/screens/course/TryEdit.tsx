@@ -5,13 +5,8 @@ import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import {
-  codeTabStore,
-  guessStore,
-  openCodeTab,
-  type Suggestion,
-} from '../../base/store/code-tab.ts'
-import { usePreference } from '../../base/store/preferences.ts'
+import { codeTabStore, openCodeTab, type Suggestion } from '../../base/store/code-tab.ts'
+import { updatePreferences, usePreference } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'
 import { pendingFigureStore } from '../../panes/figure/pending-figure.ts'
 import { MarkdownText } from '../../panes/lesson/MarkdownBlocks.tsx'
@@ -34,14 +29,16 @@ function Prompt({ markdown }: { markdown: string }) {
 
 /** The result repeats the guess, so that the learner can compare the two. */
 function Guess({ noteId }: { noteId: string }) {
-  const guess = useStore(guessStore, (guesses) => guesses[noteId] ?? '')
+  const guesses = usePreference('guesses')
   return (
     <input
       aria-label={t('tryIt.guess')}
       placeholder={t('tryIt.guess')}
       maxLength={40}
-      value={guess}
-      onChange={({ target }) => guessStore.set({ [noteId]: target.value })}
+      value={guesses[noteId] ?? ''}
+      onChange={({ target }) =>
+        updatePreferences({ guesses: { ...guesses, [noteId]: target.value } })
+      }
     />
   )
 }

@@ -11,7 +11,7 @@ import { useStore } from '../../create-store.ts'
 import { emptyLessonContext } from '../../panes/lesson/MarkdownBlocks.tsx'
 import { type GuideSession, useGuideSession } from '../../panes/worksheet/guide-session.ts'
 import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
-import { flashcardStore, loadCardsAndReviews } from '../study/flashcard-store.ts'
+import { ensureCardsLoaded, flashcardStore } from '../study/flashcard-store.ts'
 import { GuideEnd } from './GuideEnd.tsx'
 import { GuideReader } from './GuideReader.tsx'
 import '../../panes/lesson/note.css'
@@ -73,7 +73,7 @@ function GuideCards({ guide }: { guide: string }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const all = useStore(flashcardStore, (state) => state.cards)
   useEffect(() => {
-    if (all === null) void loadCardsAndReviews()
+    if (all === null) void ensureCardsLoaded()
   }, [all])
   const cards = all?.filter(({ lab }) => findGuide(catalogue, lab)?.id === guide)
   return (

@@ -19,6 +19,9 @@ interface PlanProps {
   readonly steps: readonly PathStep[]
 }
 
+const readDate = ({ validity, value }: HTMLInputElement): string | null =>
+  (validity.valid && value) || null
+
 /** Takes the date of an interview, and then lists today's steps. */
 export function InterviewPlan(props: PlanProps) {
   // This also renders the plan again when a new day begins.
@@ -28,9 +31,12 @@ export function InterviewPlan(props: PlanProps) {
   const isAhead = days !== null && days >= 0
   const input = useRef<HTMLInputElement>(null)
   const id = useId()
+  // The field is uncontrolled, because an unfinished date has no value.
+  useEffect(() => {
+    if (readDate(input.current!) !== date) input.current!.value = date ?? ''
+  }, [date])
   const clear = (): void => {
     updatePreferences({ interviewDate: null })
-    input.current!.value = ''
     input.current!.focus()
   }
   return (
@@ -58,9 +64,7 @@ export function InterviewPlan(props: PlanProps) {
           min="2000-01-01"
           max="2999-12-31"
           defaultValue={date ?? ''}
-          onChange={({ target }) =>
-            updatePreferences({ interviewDate: (target.validity.valid && target.value) || null })
-          }
+          onChange={({ target }) => updatePreferences({ interviewDate: readDate(target) })}
         />
       </div>
       {isAhead && <Today {...props} days={days} />}

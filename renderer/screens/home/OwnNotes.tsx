@@ -4,6 +4,7 @@ import type { ApiResult } from '../../../app/contract/api.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { DeleteCopiesDialog } from '../../workspace/notes/DeleteCopiesDialog.tsx'
 import { chooseNotes } from '../../workspace/notes/open-notes.ts'
 import {
@@ -20,7 +21,8 @@ export function OwnNotes() {
   })
   const [warning, setWarning] = useState<{ notebook: ListedNotebook; files: string[] } | null>(null)
   const load = async () => setListed(await getRpcClient().listNotebooks({}))
-  useEffect(() => void load().catch(showError), [])
+  const version = useWorkVersion('notebooks')
+  useEffect(() => void load().catch(showError), [version])
   const getState = ({ id }: ListedNotebook) =>
     keptCopies.some((kept) => kept.id === id) ? 'kept' : 'listed'
   const remove = async (notebook: ListedNotebook): Promise<void> => {

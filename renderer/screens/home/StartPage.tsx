@@ -3,11 +3,12 @@ import { parseCourseUrlHash } from '../../../app/content/course/course-url.ts'
 import { parseNotebookUrlHash } from '../../../app/content/notebook/notebook-url.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { findMainPage, pathUrlHash } from '../../base/store/main-pages.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import { DesignPage } from '../catalog/DesignPage.tsx'
 import { LabsPage } from '../catalog/LabsPage.tsx'
 import { parseHelpUrlHash } from '../help/help-url.ts'
-import { loadCardsAndReviews } from '../study/flashcard-store.ts'
+import { ensureCardsLoaded, flashcardStore, loadCardsAndReviews } from '../study/flashcard-store.ts'
 import { pageLocationStore } from '../study/page-location.ts'
 import { ReviewPage } from '../study/ReviewPage.tsx'
 import { parseReviewUrlHash, parseRevisitUrlHash } from '../study/review-url.ts'
@@ -32,9 +33,14 @@ const HelpPage = createLazyComponent(async () => (await import('../help/HelpPage
 /** Shows a main page or a help page while no lab is open. */
 export function StartPage() {
   const hash = useStore(pageLocationStore, (state) => state.hash)
-  useEffect(() => void loadCardsAndReviews(), [])
+  // The cards of a custom lab can have changed in that lab.
+  useEffect(
+    () => void (flashcardStore.get().cards ? loadCardsAndReviews() : ensureCardsLoaded()),
+    [],
+  )
   // The learner can miss a question on one of these pages, in a course note.
-  useEffect(() => void loadStudyResults(), [hash])
+  const versions = [useWorkVersion('predictions'), useWorkVersion('interviews')]
+  useEffect(() => void loadStudyResults(), [hash, ...versions])
   const help = parseHelpUrlHash(hash)
   if (help) return <HelpPage address={help} />
   const sheet = parseReviewUrlHash(hash)

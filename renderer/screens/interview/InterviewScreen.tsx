@@ -5,6 +5,7 @@ import type { InterviewAddress } from '../../../app/progress/interview/interview
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useSaveOnPageLeave } from '../../base/store/save-on-page-leave.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import { ClarifyPhase } from './ClarifyPhase.tsx'
 import { DesignPhase } from './DesignPhase.tsx'
@@ -31,9 +32,12 @@ export function InterviewScreen({ address }: { address: InterviewAddress }) {
 function Loader({ challenge, startedAt, question, stage }: InterviewAddress) {
   const [material, setMaterial] = useState<InterviewMaterial | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
+  const version = useWorkVersion('interviews')
+  // An open interview follows other windows by itself.
+  const listVersion = startedAt ? 0 : version
   useEffect(() => {
     loadMaterial(challenge).then(setMaterial, (error) => setProblem(toApiFailure(error).message))
-  }, [challenge])
+  }, [challenge, listVersion])
   if (material === null) return <EmptyState>{problem ?? t('note.loading')}</EmptyState>
   const record = material.records.find((item) => item.startedAt === startedAt)
   return record ? (

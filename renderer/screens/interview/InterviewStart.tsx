@@ -47,7 +47,7 @@ export function InterviewStart({
       kind === 'guided'
         ? createRecord(boards.start, at, isTimed)
         : createRecord(createEmptyBoard(boards.start), at, isTimed, stage)
-    await getRpcClient().saveInterview({ record })
+    await getRpcClient().saveInterview({ record, baseHash: null })
     location.assign(formatInterviewUrlHash(record))
   }
   return (

@@ -106,8 +106,8 @@ export function showInterview(shown: InterviewRecord): () => void {
   interviewStore.set({ record: shown, elapsedMs: shown.elapsedMs })
   drafts.accept(shown.startedAt, formatInterviewWork(shown))
   const stopWatching = watchSavedWork({
+    kind: 'interviews',
     drafts: [drafts],
-    isDisplayed: ({ kind }) => kind === 'interview',
     reload: () => reloadInterview(shown),
   })
   let lastMs = Date.now()

@@ -11,7 +11,6 @@ import {
 import type { NotebookPage } from '../../../app/contract/notebooks.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { saveWhenConnected } from '../../base/store/held-saves.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { describeMarkSource } from '../../panes/marks/mark-ranges.ts'
 import { followPassages } from '../../panes/marks/mark-store.ts'
@@ -70,7 +69,7 @@ export function NotebookReader(props: {
     change: { kind: 'position' } | { kind: 'pairing'; choice: string | null | undefined },
   ) => {
     const record = { ...change, notebook, section: section.id, at: new Date().toISOString() }
-    return saveWhenConnected(() => getRpcClient().saveNotebookRecord({ record }))
+    return getRpcClient().saveNotebookRecord({ record })
   }
   useEffect(() => {
     // Wide blocks have their final height only after they have been measured.

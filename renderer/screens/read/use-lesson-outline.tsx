@@ -17,7 +17,7 @@ import { useStore } from '../../create-store.ts'
 import { showLessonHeading, showLessonTab } from '../../panes/lesson/note-navigation.ts'
 import { findMomentHeading, readingPositionStore } from '../../panes/lesson/reading-position.ts'
 import { areaStore } from '../study/area-store.ts'
-import { flashcardStore, loadCardsAndReviews } from '../study/flashcard-store.ts'
+import { ensureCardsLoaded } from '../study/flashcard-store.ts'
 import { interviewPathId } from '../study/next-step.ts'
 import { ProgressMark } from '../study/ProgressMark.tsx'
 import { formatSubjectTitle } from '../study/subject-labels.ts'
@@ -51,7 +51,7 @@ export function useLessonOutline(): OutlineContent {
   const followsPath = usePreference('course') === interviewPathId
   const { subjects, steps, units } = useSubjects()
   const sections = useSections()
-  useEffect(() => void (flashcardStore.get().cards ?? loadCardsAndReviews()), [])
+  useEffect(() => void ensureCardsLoaded(), [])
   const toItem = (subject: Subject): OutlineItem => ({
     key: formatSubjectTitle(subject),
     label: formatSubjectTitle(subject),

@@ -3,6 +3,7 @@ import type { ApiResult } from '../../../app/contract/api.ts'
 import type { ExerciseResult } from '../../../app/contract/exercises.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 
 /** The number of seeds that a solution must pass for each star. */
 const stars = [1, 50, 500] as const
@@ -16,6 +17,7 @@ export function useExerciseResults(
   verdict: object | null,
 ): { results: Results; isSolvedEarlier: boolean } {
   const [loaded, setLoaded] = useState<ApiResult<'exerciseResults'>>()
+  const version = useWorkVersion('results')
   useEffect(() => {
     let isCurrent = true
     getRpcClient()
@@ -24,7 +26,7 @@ export function useExerciseResults(
     return () => {
       isCurrent = false
     }
-  }, [lab, verdict])
+  }, [lab, verdict, version])
   const { results = [], solvedEarlier = [] } = loaded ?? {}
   return {
     results: results.filter((result) => result.exercise === exercise),

@@ -1,10 +1,10 @@
 /** Tracks exercise submissions and their grading. */
 
 import type { ApiEventPayload } from '../../../app/contract/api.ts'
-import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { labStore } from '../../base/store/lab.ts'
+import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunCode } from '../../base/store/run-code.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -68,7 +68,7 @@ function storeAttempt(answer: GradingAttempt): void {
 const abortCodes: readonly string[] = ['hang', 'limit', 'memory']
 const maxAbortedRunEvents = 100_000
 
-let subscribedClient: ApiClient | null = null
+let subscribedClient: WindowClient | null = null
 
 function subscribeToGrading(): void {
   if (subscribedClient === getRpcClient()) return

@@ -20,8 +20,9 @@ import { FlashcardProgressBar } from './FlashcardProgressBar.tsx'
 import {
   type CardReviewRound,
   endReviewRound,
+  ensureCardsLoaded,
   flashcardStore,
-  loadCardsAndReviews,
+  refreshReviewRound,
 } from './flashcard-store.ts'
 import { NextStepLink } from './NextStepLink.tsx'
 import { WorkedThroughSwitch } from './WorkedThroughSwitch.tsx'
@@ -40,7 +41,7 @@ export function FlashcardPanel({ cards, context, lab }: CardsProps) {
   const round = useStore(flashcardStore, (state) => state.round)
   const loadedCards = useStore(flashcardStore, (state) => state.cards)
   useEffect(() => {
-    if (loadedCards === null) void loadCardsAndReviews()
+    if (loadedCards === null) void ensureCardsLoaded()
   }, [loadedCards])
   useEffect(() => () => void (closeFlashcard() && syncViewToLesson()), [])
   const id = cards[0]?.lab ?? lab?.id
@@ -62,6 +63,8 @@ function RoundCard({
   lab,
 }: Omit<CardsProps, 'cards'> & { round: CardReviewRound }) {
   const { card, done, left, chapterHash } = round
+  const cards = useStore(flashcardStore, (state) => state.cards)
+  useEffect(() => void refreshReviewRound(), [cards])
   const end = () => {
     endReviewRound()
     if (chapterHash) location.assign(chapterHash)

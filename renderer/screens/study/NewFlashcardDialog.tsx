@@ -72,8 +72,14 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
   const save = async () => {
     if (!isComplete || isSaving) return
     setSaving(true)
-    const card = { ...draft, lab, question: singleLine, answer: escapeProducts(answer).trim() }
-    if (!(await saveCustomCard(card))) setSaving(false)
+    // A side that the user has not touched must not count as a change.
+    const card = {
+      ...draft,
+      lab,
+      question: isEdit && question === draft.question ? question : singleLine,
+      answer: isEdit && answer === draft.answer ? answer : escapeProducts(answer).trim(),
+    }
+    if (!(await saveCustomCard(card, draft))) setSaving(false)
     // The user may have closed this form and opened another dialog during the wait.
     else if (form.current !== null) onClose()
   }

@@ -2,11 +2,11 @@ import { formatAnkiExport } from '../../../app/progress/study/anki.ts'
 import { downloadFile } from '../../base/controls/download.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { getLabTitle } from '../../base/store/chapters.ts'
-import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
+import { ensureCardsLoaded, flashcardStore } from './flashcard-store.ts'
 
 /** Exports the cards of one lab, or of all labs, as a file that Anki can import. */
 export async function exportCardsToAnki(lab: string | null = null): Promise<void> {
-  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  await ensureCardsLoaded()
   const cards = (flashcardStore.get().cards ?? []).filter((card) => card.lab === (lab ?? card.lab))
   if (cards.length === 0) return
   const { catalogue } = catalogueStore.get()

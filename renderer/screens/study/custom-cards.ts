@@ -2,10 +2,8 @@
 
 import type { FlashcardFailingRun, StudyCard } from '../../../app/contract/study.ts'
 import { type CheckResult, isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
-import { isSameCustomCard } from '../../../app/progress/study/custom-cards.ts'
 import { getStudyCardKey } from '../../../app/progress/study/spaced-repetition.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { saveWhenConnected } from '../../base/store/held-saves.ts'
 import { findOpenLabScenario, labStore } from '../../base/store/lab.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
@@ -115,16 +113,23 @@ function createDraft(check: CheckResult): StudyCard {
   }
 }
 
-/** Returns whether the card was saved. */
-export async function saveCustomCard(card: StudyCard): Promise<boolean> {
+/** `draft` is the card with which the form opened. Returns whether the card was saved. */
+export async function saveCustomCard(edited: StudyCard, draft?: StudyCard): Promise<boolean> {
+  const isEdit = draft?.id !== undefined
+  // The card of a failure replaces an earlier one with the same question.
+  const base = isEdit
+    ? draft
+    : flashcardStore
+        .get()
+        .cards?.find((other) => getStudyCardKey(other) === getStudyCardKey(edited))
   try {
-    await saveWhenConnected(() => getRpcClient().keepCard(card))
+    const { card } = await getRpcClient().keepCard({
+      card: edited,
+      base: draft && base ? { question: base.question, answer: base.answer } : null,
+    })
     await loadCardsAndReviews()
-    const { round } = flashcardStore.get()
-    const isShown = round?.card && isSameCustomCard(round.card, card)
-    if (isShown) flashcardStore.set({ round: { ...round, card } })
     if (card.id !== undefined) flashcardStore.set({ displayedKey: getStudyCardKey(card) })
-    showNotice(t(card.id === undefined ? 'study.cardSaved' : 'study.cardChanged'))
+    showNotice(t(isEdit ? 'study.cardChanged' : 'study.cardSaved'))
     return true
   } catch (error) {
     showError(error, 'cards')

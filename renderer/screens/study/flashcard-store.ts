@@ -4,6 +4,7 @@ import { formatGuideUrlHash } from '../../../app/content/guide/guide-url.ts'
 import { parseCardMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
 import type { StudyCard } from '../../../app/contract/study.ts'
+import { findCardVersion } from '../../../app/progress/study/custom-cards.ts'
 import { unpackReviews } from '../../../app/progress/study/review-table.ts'
 import {
   computeReviewIntervals,
@@ -20,10 +21,11 @@ import { selectScheduledCards } from '../../../app/progress/study/study-progress
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { findGuide } from '../../base/store/chapters.ts'
-import { saveWhenConnected } from '../../base/store/held-saves.ts'
+import { readAfterChanges } from '../../base/store/held-saves.ts'
 import { ensureLabOpen } from '../../base/store/open-lab.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
 import { createStore } from '../../create-store.ts'
 import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
@@ -79,23 +81,41 @@ async function runInSlices(steps: Iterable<unknown>): Promise<void> {
   }
 }
 
+async function readCardsAndReviews() {
+  const { cards, reviews: table } = await getRpcClient().study()
+  const shown = flashcardStore.get().reviews
+  // A review that stays the same object is not replayed again.
+  const reviews = unpackReviews(table).map((review, index) => {
+    const known = shown[index]
+    return known?.question === review.question && isSameReview(known, review) ? known : review
+  })
+  await runInSlices(replayReviews(reviews))
+  return { cards, reviews }
+}
+
 /** Loads cards and reviews. The previous data stays available until the load completes. */
 export async function loadCardsAndReviews(): Promise<void> {
   try {
-    const { cards, reviews: table } = await getRpcClient().study()
-    const shown = flashcardStore.get().reviews
-    // A review that stays the same object is not replayed again.
-    const reviews = unpackReviews(table).map((review, index) => {
-      const known = shown[index]
-      return known?.question === review.question && isSameReview(known, review) ? known : review
-    })
-    await runInSlices(replayReviews(reviews))
-    // The user can have rated a card during the replay.
-    if (flashcardStore.get().reviews !== shown) return loadCardsAndReviews()
-    flashcardStore.set({ cards, reviews })
+    await readAfterChanges('cards', readCardsAndReviews, flashcardStore.set)
   } catch (error) {
     showError(error, 'cards')
   }
+}
+
+let firstLoad: Promise<void> | undefined
+
+/** Loads the cards unless they are loaded. Parts of a page that ask at once share one request. */
+export async function ensureCardsLoaded(): Promise<void> {
+  if (flashcardStore.get().cards !== null) return
+  firstLoad ??= loadCardsAndReviews().finally(() => {
+    firstLoad = undefined
+  })
+  await firstLoad
+}
+
+/** Follows the cards and the ratings of other windows. Call this once. */
+export function watchCardsAndReviews(): void {
+  watchSavedWork({ kind: 'cards', reload: loadCardsAndReviews })
 }
 
 /** Returns the due cards of all labs, or only those of `lab`. */
@@ -128,7 +148,7 @@ export function getNextReviewIntervals(card: StudyCard): Record<ReviewGrade, num
 
 /** Starts a round with the due cards of one lab or of all labs. */
 export async function startReviewRound(lab: string | null = null): Promise<void> {
-  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  await ensureCardsLoaded()
   if (getCardsDueNow(lab).length === 0) {
     showNotice(t('study.noCardsDue'), { topic: 'cards' })
     return
@@ -160,7 +180,10 @@ function listRemainingCards({ lab, chosen, startedMs }: RoundScope): readonly St
   const { cards, reviews } = flashcardStore.get()
   const isGraded = (card: StudyCard): boolean =>
     (getCardHistories(reviews).get(getStudyCardKey(card))?.atMs ?? 0) >= startedMs
-  const open = chosen?.filter((card) => !isGraded(card)) ?? getCardsDueNow(lab)
+  const open =
+    chosen
+      ?.flatMap((card) => findCardVersion(cards ?? [], card) ?? [])
+      .filter((card) => !isGraded(card)) ?? getCardsDueNow(lab)
   return [...new Set([...open, ...selectMissedCards(cards ?? [], reviews, startedMs)])]
 }
 
@@ -171,10 +194,25 @@ async function showNextDueCard(scope: RoundScope, done: number): Promise<void> {
   if (card) await showFlashcard(card)
 }
 
+/** Shows the latest text of the round's card, or the next card if that one is no longer due. */
+export async function refreshReviewRound(): Promise<void> {
+  const { round, cards } = flashcardStore.get()
+  if (!round?.card || cards === null) return
+  const card = findCardVersion(cards, round.card)
+  const remaining = listRemainingCards(round).map(getStudyCardKey)
+  if (card === undefined || !remaining.includes(getStudyCardKey(card)))
+    return showNextDueCard(round, round.done)
+  // Another object would start the displayed card again.
+  const isSame = card.question === round.card.question && card.answer === round.card.answer
+  flashcardStore.set({
+    round: { ...round, card: isSame ? round.card : card, left: remaining.length },
+  })
+}
+
 /** Opens a card in its lab, so that the lab's system appears next to it. */
 export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
   flashcardStore.set({ displayedKey: getStudyCardKey(card), isFinished: false })
-  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  await ensureCardsLoaded()
   const guide = findGuide(catalogueStore.get().catalogue, card.lab)
   if (guide) return location.assign(formatGuideUrlHash({ guide: guide.id, tab: 'cards' }))
   await ensureLabOpen(card.lab)
@@ -202,9 +240,9 @@ export async function gradeFlashcard(
   const { round, reviews, recentReviews } = flashcardStore.get()
   flashcardStore.set({ reviews: [...reviews, review], recentReviews: [...recentReviews, review] })
   setTimeout(() => forgetRecentReview(review), undoWithinMs)
-  saveWhenConnected(() => getRpcClient().addReview(review)).catch((error) =>
-    showError(error, 'cards'),
-  )
+  getRpcClient()
+    .addReview(review)
+    .catch((error) => showError(error, 'cards'))
   if (round !== null) await showNextDueCard(round, round.done + 1)
 }
 
@@ -215,9 +253,9 @@ export async function undoFlashcardGrade(): Promise<void> {
   if (review === undefined) return showNotice(t('study.nothingToUndo'), { topic: 'cards' })
   forgetRecentReview(review)
   flashcardStore.set({ reviews: reviews.filter((other) => !isSameReview(other, review)) })
-  saveWhenConnected(() => getRpcClient().undoReview(review)).catch((error) =>
-    showError(error, 'cards'),
-  )
+  getRpcClient()
+    .undoReview(review)
+    .catch((error) => showError(error, 'cards'))
   const question = inlinesToPlainText(parseCardMarkdown({ ...review, answer: '' }).question)
   showNotice(t('study.ratingUndone', { rating: getGradeLabel(review.grade), question }), {
     topic: 'cards',

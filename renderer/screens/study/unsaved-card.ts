@@ -13,7 +13,9 @@ interface UnsavedCard {
   readonly typed: CardFields
 }
 
-const storageKey = 'unsaved-card'
+const storagePrefix = 'unsaved-card'
+/** Windows share their storage. Each has its own key, and holds a lock with that name. */
+const storageKey = `${storagePrefix} ${crypto.randomUUID()}`
 /** The cards whose forms were closed, by the keys of their drafts. */
 const closedCards = new Map<string, UnsavedCard>()
 
@@ -33,11 +35,18 @@ export function keepTypedFields(draft: StudyCard, typed: CardFields | null): voi
   else localStorage.setItem(storageKey, JSON.stringify({ draft, typed } satisfies UnsavedCard))
 }
 
-/** Call this when the form has closed, and when the window starts. */
-export function offerUnsavedCard(): void {
-  const card: UnsavedCard | null = JSON.parse(localStorage.getItem(storageKey) ?? 'null')
+/** Offers the card of each other window when that window is gone. Call this once. */
+export function offerAbandonedCards(): void {
+  void navigator.locks.request(storageKey, () => new Promise(() => {}))
+  for (const key of Object.keys(localStorage).filter((name) => name.startsWith(storagePrefix)))
+    void navigator.locks.request(key, () => offerUnsavedCard(key))
+}
+
+/** Call this when the form has closed. */
+export function offerUnsavedCard(key = storageKey): void {
+  const card: UnsavedCard | null = JSON.parse(localStorage.getItem(key) ?? 'null')
   if (card === null) return
-  localStorage.removeItem(storageKey)
+  localStorage.removeItem(key)
   const topic = getKey(card.draft)
   closedCards.set(topic, card)
   const run = (): void => {

@@ -1,7 +1,7 @@
 import { useEffect, useReducer } from 'react'
 import type { StudyCard } from '../../../app/contract/study.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
-import { preferencesStore } from '../../base/store/preferences.ts'
+import { usePreference } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'
 import { flashcardStore, getCardsDueNow } from './flashcard-store.ts'
 
@@ -12,7 +12,9 @@ export function useDueCards(): readonly StudyCard[] {
   const inputs = [
     useStore(catalogueStore, (state) => state.catalogue),
     useStore(flashcardStore, (state) => state),
-    useStore(preferencesStore, (state) => state),
+    usePreference('workedThrough'),
+    usePreference('cardsADay'),
+    usePreference('interviewDate'),
     Math.floor(Date.now() / 1_000),
   ]
   // A card that is being learned falls due again within minutes.

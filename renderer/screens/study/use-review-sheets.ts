@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { buildReviewSheet, type ReviewSheet } from '../../../app/progress/study/review-sheet.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { addSavedAnswers } from '../../panes/lesson/quiz-answers.ts'
 
 interface LoadedSheet extends ReviewSheet {
   readonly id: string
@@ -26,6 +27,7 @@ export function useReviewSheets(labs: readonly string[]): {
       if (!isCurrent) return
       const added = new Map<string, LoadedSheet | null>(ids.map((id) => [id, null]))
       for (const lab of material.labs) {
+        addSavedAnswers(lab.id, lab.answers ?? {})
         added.set(lab.id, { id: lab.id, ...buildReviewSheet(lab, material.glossary) })
       }
       setLoaded((before) => new Map([...before, ...added]))

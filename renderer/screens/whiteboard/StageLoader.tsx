@@ -7,6 +7,7 @@ import { CodeText } from '../../base/controls/CodeText.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { boardStore, editBoard, loadBoard, switchMode, watchBoard } from './model/board-store.ts'
@@ -33,6 +34,10 @@ export function StageLoader(props: LoaderProps) {
     )
     return watchBoard(id)
   }, [id])
+  useEffect(
+    () => watchSavedWork({ kind: 'challenges', reload: () => loadChallengeProgress(id) }),
+    [id],
+  )
   return loaded.id === id ? (
     <Stage {...props} />
   ) : (

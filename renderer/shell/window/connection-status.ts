@@ -2,6 +2,7 @@
 
 import { hasHeldSaves } from '../../base/store/held-saves.ts'
 import {
+  connectionTopic,
   dismissNoticesByTopic,
   getRpcClient,
   showNotice,
@@ -9,18 +10,26 @@ import {
 import { flushPendingSaves } from '../../base/store/save-on-page-leave.ts'
 import { createStore } from '../../create-store.ts'
 import { isDesktopApp } from '../../platform.ts'
-import { fetchReconnectKey, reconnectToRestartedServer } from './reconnect.ts'
+import {
+  fetchReconnectKey,
+  reconnectToRestartedServer,
+  showConflictsOfLastPage,
+} from './reconnect.ts'
 
 /** Tracks whether the main process is reachable. */
 export const connectionStore = createStore<{ lost: boolean }>({ lost: false })
 
 export function watchMainProcessConnection(): void {
   getRpcClient().on('connection', ({ state }) => {
-    if (state === 'open' && connectionStore.get().lost) void flushPendingSaves()
+    if (state === 'open' && connectionStore.get().lost) {
+      dismissNoticesByTopic(connectionTopic)
+      void flushPendingSaves()
+    }
     connectionStore.set({ lost: state === 'lost' })
     // Only a browser tab can outlive its server. An Electron window closes with the main process.
     if (!isDesktopApp) void (state === 'lost' ? reconnectToRestartedServer() : fetchReconnectKey())
   })
+  showConflictsOfLastPage()
   window.addEventListener('beforeunload', (event) => {
     if (connectionStore.get().lost && hasHeldSaves()) event.preventDefault()
   })

@@ -5,7 +5,8 @@
 
 import { hasHeldSaves } from '../../base/store/held-saves.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { setRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { describeConflict } from '../../base/store/report-save-outcomes.ts'
+import { setRpcClient, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { flushPendingSaves } from '../../base/store/save-on-page-leave.ts'
 import { connectToMainProcess } from '../../transport.ts'
 import { decryptChallengeResponse } from './decrypt-challenge-response.ts'
@@ -35,13 +36,31 @@ export async function reconnectToRestartedServer(): Promise<void> {
   if (url === null || document.baseURI.startsWith(url) || !url.startsWith(`${location.origin}/`)) {
     return
   }
-  if (url !== connectedUrl) setRpcClient(connectToMainProcess(url))
+  if (url !== connectedUrl) connectToServer(url)
   connectedUrl = url
   await flushPendingSaves()
   // Unsaved work, and the text in a dialog, exist only in this page. The next check tries again.
   const hasUnsavedWork = labStore.get().saving === 'failed' || hasHeldSaves()
   const isTyping = document.querySelector('[role=dialog] :is(textarea, input)') !== null
   if (!hasUnsavedWork && !isTyping) location.replace(url + location.hash)
+}
+
+const conflictsKey = 'conflicts'
+const readConflicts = (): string[] => JSON.parse(sessionStorage.getItem(conflictsKey) ?? '[]')
+
+/** This page is about to be replaced, so the next one reports the conflicts of its last saves. */
+function connectToServer(url: string): void {
+  const client = connectToMainProcess(url)
+  client.on('fileConflict', (conflict) => {
+    const messages = [...readConflicts(), describeConflict(conflict)]
+    sessionStorage.setItem(conflictsKey, JSON.stringify(messages))
+  })
+  setRpcClient(client)
+}
+
+export function showConflictsOfLastPage(): void {
+  for (const message of readConflicts()) showNotice(message, { isPersistent: true })
+  sessionStorage.removeItem(conflictsKey)
 }
 
 async function fetchText(url: URL): Promise<string> {

@@ -21,6 +21,7 @@ import {
   loadPreferences,
   preferencesStore,
 } from '../../base/store/preferences.ts'
+import { reportSaveOutcomes } from '../../base/store/report-save-outcomes.ts'
 import { getRpcClient, setRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { runSettingsStore } from '../../base/store/run-settings.ts'
@@ -33,10 +34,12 @@ import { getAnsweredExercise, getDefaultWorkspace } from '../../base/store/works
 import { applyColorScheme } from '../../base/theme/color-scheme.ts'
 import { useStore } from '../../create-store.ts'
 import { autosaveReadingPosition } from '../../panes/lesson/autosave-reading-position.ts'
-import { loadSavedAnswersOnLabOpen } from '../../panes/lesson/quiz-answers.ts'
+import { watchSavedAnswers } from '../../panes/lesson/quiz-answers.ts'
 import { isDesktopApp } from '../../platform.ts'
 import { preloadHomeFigure } from '../../screens/home/HomeBanner.tsx'
 import { recordNavigation } from '../../screens/study/area-store.ts'
+import { watchCardsAndReviews } from '../../screens/study/flashcard-store.ts'
+import { offerAbandonedCards } from '../../screens/study/unsaved-card.ts'
 import {
   exitLessonFollowMode,
   installLessonFollowModeListeners,
@@ -110,16 +113,19 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   )
   listenForShortcuts()
   startCachingRuns(saveRunToHistory)
+  reportSaveOutcomes()
   watchExternalFileChanges()
+  watchCardsAndReviews()
   dismissReplayOnNavigation()
   installLessonFollowModeListeners()
-  loadSavedAnswersOnLabOpen()
+  watchSavedAnswers()
   autosaveReadingPosition()
   autosaveLastRun()
   offerReplacedExperiment()
   watchInputs()
   watchLiveRuns()
   void appearanceReady.then(notifyOfInterruptedLiveRun)
+  void appearanceReady.then(offerAbandonedCards)
   notifyOfUntriggeredFaults()
   listenForFileDrops()
   // This must precede the first paint. Otherwise, the home page would flash and start its demo run.

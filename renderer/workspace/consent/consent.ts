@@ -128,7 +128,9 @@ async function discardEdits(lab: string, files: readonly FileAwaitingApproval[])
     if (labStore.get().id === lab) await openLab({ lab })
   }
   const undo = async () => {
-    await Promise.all(results.flat().map((removed) => getRpcClient().saveFile(removed)))
+    await Promise.all(
+      results.flat().map((removed) => getRpcClient().saveFile({ ...removed, baseHash: null })),
+    )
     await reopen()
   }
   await reopen()

@@ -1,4 +1,3 @@
-import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { LiveSnapshot } from '../../../app/model/protocol/live-types.ts'
 import {
@@ -11,6 +10,7 @@ import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trac
 import type { SequenceStepFilter } from '../../../app/model/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../../../app/model/trace/indexes/table-history.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
+import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { toApiParams } from '../../base/store/run-request.ts'
@@ -65,7 +65,7 @@ export class RunStore extends RunCursorNavigator {
     for (const message of messages) this.#pendingMessages.push(message)
     this.#requestFrame()
   })
-  #subscribedClient: ApiClient | null = null
+  #subscribedClient: WindowClient | null = null
   #unsubscribe = (): void => {}
   #isFrameRequested = false
   #pendingStart: Promise<void> | null = null

@@ -1,6 +1,5 @@
 /** The dependencies of the run store, and the messages that it receives. */
 
-import type { ApiClient } from '../../../app/contract/client.ts'
 import { formatStalledRunMessage } from '../../../app/contract/stalled-run-message.ts'
 import type {
   RunDoneReport,
@@ -8,11 +7,12 @@ import type {
   RunProgress,
 } from '../../../app/model/protocol/run-types.ts'
 import type { TracePart } from '../../../app/model/trace/format.ts'
+import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { FrameScheduler } from './frame-scheduler.ts'
 
 /** The client for the main process and the frame scheduler. */
 export interface RunStoreDependencies {
-  client: () => ApiClient
+  client: () => WindowClient
   frames: FrameScheduler
   /** Set for the displayed run, whose updates are expensive to draw. */
   throttlesUpdates?: boolean
@@ -27,7 +27,7 @@ export type RunUpdateMessage =
 
 /** Subscribes to every message about runs. Returns a function that ends the subscriptions. */
 export function subscribeToRunUpdates(
-  client: ApiClient,
+  client: WindowClient,
   onMessage: (message: RunUpdateMessage) => void,
 ): () => void {
   const subscriptions = [

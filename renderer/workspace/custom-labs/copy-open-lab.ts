@@ -1,6 +1,7 @@
 /** Continues the user's experiment in a copy of the open lab. */
 
 import { t } from '../../base/i18n/translate.ts'
+import { reloadCatalogue } from '../../base/store/catalog.ts'
 import { codeTabStore } from '../../base/store/code-tab.ts'
 import { updateLabFiles } from '../../base/store/displayed-code.ts'
 import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
@@ -19,7 +20,6 @@ import { windowViewStore } from '../../base/store/window-view.ts'
 import { exitLessonFollowMode, lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { getNextRunRequest, startNextRun } from '../run-settings/start-and-stop-run.ts'
-import { reloadCatalogue } from './custom-lab-operations.ts'
 
 /**
  * Copies the lab with all of its workspaces, and opens the copy with the same layout, code, and

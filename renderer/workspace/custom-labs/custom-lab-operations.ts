@@ -2,7 +2,7 @@
 
 import { isServiceCode } from '../../../app/model/lab/lab-files.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalog.ts'
+import { reloadCatalogue } from '../../base/store/catalog.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
@@ -32,10 +32,6 @@ export async function createBlankLab(): Promise<void> {
   } catch (error) {
     showError(error)
   }
-}
-
-export async function reloadCatalogue(): Promise<void> {
-  catalogueStore.set({ catalogue: await getRpcClient().catalogue() })
 }
 
 export async function renameCustomLab(lab: string, title: string): Promise<void> {

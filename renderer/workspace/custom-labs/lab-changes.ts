@@ -1,5 +1,6 @@
 /** Applies and undoes changes to the services, modules, scenarios, and files of a custom lab. */
 
+import { hashVersion } from '../../../app/contract/compared-texts.ts'
 import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import {
   applyFileChanges,
@@ -62,9 +63,10 @@ function planEditChanges({ files, edits }: LabSnapshot, plan: PlanLabChange): La
   )
 }
 
+/** `base` has the edits for which the changes were planned. */
 async function save(
   lab: string,
-  workspace: WorkspaceId,
+  { workspace, edits: base }: LabSnapshot,
   changes: LabFileChanges,
   edits: LabFileChanges,
 ): Promise<void> {
@@ -75,8 +77,10 @@ async function save(
   await reloadLabFiles()
   if (Object.keys(edits).length === 0) return
   for (const [file, text] of Object.entries(edits)) {
-    if (text === null) await getRpcClient().resetFile({ lab, workspace, file })
-    else await getRpcClient().saveFile({ lab, workspace, file, text })
+    const baseHash = hashVersion(base[file])
+    const baseHashes = baseHash === null ? {} : { [file]: baseHash }
+    if (text === null) await getRpcClient().resetFile({ lab, workspace, file, baseHashes })
+    else await getRpcClient().saveFile({ lab, workspace, file, text, baseHash })
   }
   await reloadLabFiles()
 }
@@ -95,7 +99,7 @@ export function changeLab(
   const change = { lab, message, plan, before, editChanges, renamedService }
   if (renamedService) renameInputTarget(lab, ...renamedService)
   labChangeStore.set(({ applied }) => ({ applied: [...applied, change] }))
-  save(lab, before.workspace, plan.changes, editChanges).catch(showError)
+  save(lab, before, plan.changes, editChanges).catch(showError)
   return change
 }
 
@@ -121,5 +125,5 @@ export function undoLabChange(change: AppliedLabChange): void {
   labChangeStore.set(({ applied }) => ({ applied: applied.filter((other) => other !== change) }))
   const [from, to] = change.renamedService ?? []
   if (from && to) renameInputTarget(change.lab, to, from)
-  save(change.lab, current.workspace, files, edits).catch(showError)
+  save(change.lab, current, files, edits).catch(showError)
 }

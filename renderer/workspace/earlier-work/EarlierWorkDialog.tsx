@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode, useEffect, useState } from 'react'
 import type { ApiResult } from '../../../app/contract/api.ts'
 import type { CopyTarget, EarlierWork } from '../../../app/contract/earlier-work.ts'
+import type { LessonAnswer } from '../../../app/contract/study.ts'
 import { parseWorkspaceId, type WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
@@ -80,7 +81,7 @@ function WorkPreview({ work, onClose }: { work: EarlierWork; onClose: () => void
       .readEarlierWork({ lab, id })
       .then(setContents, ({ message }: Error) => setProblem(message))
   }, [lab, id])
-  const { files = {}, targets = [] } = contents ?? {}
+  const { files = {}, targets = [], answers } = contents ?? {}
   const target = targets.find(({ workspace }) => workspace === chosen) ?? targets[0]
   const copy = ({ workspace }: CopyTarget): void => {
     onClose()
@@ -91,7 +92,8 @@ function WorkPreview({ work, onClose }: { work: EarlierWork; onClose: () => void
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area needs keyboard focus */}
       <section className="consent-files" tabIndex={0} aria-label={t('earlierWork.files')}>
         {problem && <p className="failed">{problem}</p>}
-        {Object.entries(files).map(([file, text]) => (
+        {answers && <EarlierAnswers answers={answers} />}
+        {Object.entries(answers ? {} : files).map(([file, text]) => (
           <section key={file} aria-label={file}>
             <h3>{file}</h3>
             <pre>
@@ -101,7 +103,7 @@ function WorkPreview({ work, onClose }: { work: EarlierWork; onClose: () => void
         ))}
       </section>
       <p role="status" className={target?.rejected.length ? 'failed' : 'dim'}>
-        {contents && describeCopy(target)}
+        {contents && (answers ? t('earlierWork.predictionsHelp') : describeCopy(target))}
       </p>
       <footer>
         <Button disabled={!contents} onClick={() => contents && exportEarlierWork(work, contents)}>
@@ -130,6 +132,26 @@ function WorkPreview({ work, onClose }: { work: EarlierWork; onClose: () => void
   )
 }
 
+function EarlierAnswers({ answers }: { answers: Record<string, LessonAnswer> }): ReactNode {
+  return Object.entries(answers).map(([question, { said, shown }]) => (
+    <section key={question} aria-label={question}>
+      <h3>{describeQuestion(question)}</h3>
+      <p className="earlier-answer">
+        <span>{t('earlierWork.yourAnswer', { answer: said ?? '' })}</span>
+        {shown && (
+          <span className="dim">{t('earlierWork.confirmedAnswer', { answer: shown })}</span>
+        )}
+      </p>
+    </section>
+  ))
+}
+
+/** An answer is stored under the ID of its question, whose text can be gone from the lab. */
+function describeQuestion(question: string): ReactNode {
+  const id = /^\{#(.+)\}$/.exec(question)?.[1]
+  return id ? t('earlierWork.removedQuestion', { id }) : <span lang="en">{question}</span>
+}
+
 function describeCopy(target: CopyTarget | undefined): string {
   if (target === undefined) return t('earlierWork.noTarget')
   const { rejected } = target
@@ -148,6 +170,7 @@ function toOption({ workspace, title }: CopyTarget): SelectOption<WorkspaceId> {
 
 function describeWork({ kind, subject }: EarlierWork): string {
   if (kind === 'lab') return t('backups.labFiles')
+  if (kind === 'predictions') return t('earlierWork.predictions')
   if (kind === 'note') return t('note.myNote')
   if (subject === undefined) return t('backups.labCode')
   return t('earlierWork.item', { kind, subject })

@@ -72,25 +72,26 @@ export async function runWithInputs(): Promise<void> {
   sendStore.set({ hasPlayheadMoved: false })
 }
 
-/** Adds an input, or replaces the one with the given ID. Returns the reason if it cannot. */
-export function sendInput(draft: InputDraft, atMs: number, id?: string): string | null {
+/** Adds an input, or replaces the version `base` of one. Returns the reason if it cannot. */
+export function sendInput(draft: InputDraft, atMs: number, base?: ActiveInput): string | null {
   const input: UserInput = { kind: 'send', atMs, ...draft }
   const { length } = JSON.stringify(input)
   const { characters, inputs } = userInputLimits
   if (length > characters) return t('send.tooLarge', { length, limit: characters })
-  if (id === undefined && listActiveInputs().length >= inputs)
+  if (base === undefined && listActiveInputs().length >= inputs)
     return t('send.tooMany', { limit: inputs })
   const lab = labStore.get().id!
-  if (listCredentials(input).length === 0) saveAndRun(input, id)
+  if (listCredentials(input).length === 0) saveAndRun(input, base)
   else
     replaceCredentials(lab, input)
-      .then((replaced) => labStore.get().id === lab && saveAndRun(replaced, id))
+      .then((replaced) => labStore.get().id === lab && saveAndRun(replaced, base))
       .catch(showError)
   return null
 }
 
-function saveAndRun(input: UserInput, id: string = crypto.randomUUID()): void {
-  saveInput(id, input)
+function saveAndRun(input: UserInput, base: ActiveInput | undefined): void {
+  const id = base?.id ?? crypto.randomUUID()
+  saveInput(id, input, base?.input)
   sendStore.set({ form: null, selected: id, lastSent: id, hasPlayheadMoved: false })
   void runWithInputs()
 }
@@ -117,5 +118,5 @@ export function setScenarioTraffic(isOn: boolean): void {
 export function moveInputToEnd(id: string): void {
   const { input } = listActiveInputs().find((it) => it.id === id)!
   const { kind: _, atMs, ...draft } = input
-  sendInput(draft, Math.ceil(runStore.state.result?.virtualMs ?? atMs), id)
+  sendInput(draft, Math.ceil(runStore.state.result?.virtualMs ?? atMs), { id, input })
 }

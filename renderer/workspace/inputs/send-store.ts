@@ -1,6 +1,8 @@
 /** The state of the Send form, which other panes can fill. */
+
 import type { InputDraft } from '../../../app/analysis/inputs/recorded-inputs.ts'
 import type { InputResponse } from '../../../app/model/protocol/user-inputs.ts'
+import type { UserInput } from '../../../app/model/sdk/orrery.d.ts'
 import { showFigure, showRunView } from '../../base/store/visible-panes.ts'
 import { createStore } from '../../create-store.ts'
 import { showResultTab } from '../current-run/result-panel-store.ts'
@@ -14,6 +16,8 @@ export interface ResponseChange {
 interface SendState {
   /** Null until the user changes the form, which until then shows an input or an example. */
   readonly form: InputForm | null
+  /** The selected input as it was when the user began to change the form. */
+  readonly formBase: UserInput | undefined
   /** The ID of the input whose response is shown. */
   readonly selected: string | null
   /** The ID of the input that the next one follows, unless the playhead has moved. */
@@ -25,6 +29,7 @@ interface SendState {
 
 export const initialSendState: SendState = {
   form: null,
+  formBase: undefined,
   selected: null,
   lastSent: null,
   hasPlayheadMoved: false,
@@ -32,6 +37,11 @@ export const initialSendState: SendState = {
 }
 
 export const sendStore = createStore(initialSendState)
+
+export function getFormBase(): UserInput | undefined {
+  const { form, formBase } = sendStore.get()
+  return form === null ? undefined : formBase
+}
 
 export function startNewInput(draft?: InputDraft): void {
   sendStore.set({ form: draft ? toInputForm(draft) : null, selected: null })

@@ -1,4 +1,5 @@
 /** Keeps the state of Send in step with the open lab and the displayed run. */
+
 import { listInputCode } from '../../../app/analysis/inputs/inspect-inputs.ts'
 import { joinFaultList } from '../../../app/model/protocol/input-settings.ts'
 import { formatInputTitle, type InputResponse } from '../../../app/model/protocol/user-inputs.ts'
@@ -17,6 +18,7 @@ import {
   listActiveInputs,
   loadSavedInputs,
 } from '../../base/store/saved-inputs.ts'
+import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
 import { consentStore, showConsentRequest } from '../consent/consent.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { runStore } from '../current-run/run-store.ts'
@@ -81,6 +83,13 @@ export function watchInputs(): void {
     dismissNoticesByTopic('inputs')
     dismissNoticesByTopic('unfinished-input')
     loadAndReviewInputs(lab).catch(showError)
+  })
+  watchSavedWork({
+    kind: 'inputs',
+    reload: async () => {
+      const lab = labStore.get().contents?.summary.id
+      if (lab !== undefined) await loadSavedInputs(lab)
+    },
   })
   let previous = runStore.state
   runStore.subscribe(() => {

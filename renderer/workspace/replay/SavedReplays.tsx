@@ -9,6 +9,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import { formatShortFingerprint } from '../current-run/format-fingerprint.ts'
 import { openReplay, openReplayFile } from './open-replay.ts'
@@ -20,9 +21,10 @@ type SavedReplayList = ApiResult<'keptReplays'>
 export function SavedReplaysDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [saved, setSaved] = useState<SavedReplayList | null>(null)
   const reload = () => getRpcClient().keptReplays().then(setSaved, showError)
+  const version = useWorkVersion('runs')
   useEffect(() => {
     if (open) void reload()
-  }, [open])
+  }, [open, version])
   const choose = () =>
     chooseReplayFile((file) => {
       onClose()

@@ -8,6 +8,7 @@ import { getLabTitle } from '../../base/store/chapters.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
+import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
 import { finishedRunCache } from './finished-runs.ts'
 import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
@@ -58,6 +59,7 @@ export function RecentRunList() {
 /** Reloads the runs whenever `changes` changes. */
 function usePastRuns(lab: string | null, changes: number, limit?: number): readonly PastRun[] {
   const [runs, setRuns] = useState<readonly PastRun[]>([])
+  const version = useWorkVersion('runs')
   useEffect(() => {
     let isCurrent = true
     const request = {
@@ -70,7 +72,7 @@ function usePastRuns(lab: string | null, changes: number, limit?: number): reado
     return () => {
       isCurrent = false
     }
-  }, [lab, changes, limit])
+  }, [lab, changes, limit, version])
   return runs
 }
 

@@ -1,8 +1,8 @@
 /** Evaluates the lab's checks that compare several runs, and stores the results. */
 
-import type { ApiClient } from '../../../../app/contract/client.ts'
 import { toApiFailure } from '../../../../app/contract/errors.ts'
 import type { ComparisonResult, ComparisonRun } from '../../../../app/model/protocol/sweep-types.ts'
+import type { WindowClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRunOrigin, replaceRunCode } from '../../../base/store/run-code.ts'
 import type { RunRequest } from '../../../base/store/run-request.ts'
@@ -23,7 +23,7 @@ const initialState: CrossRunChecksState = { request: null, run: null, results: n
 /** The most recent evaluation. */
 export const crossRunChecksStore = createStore<CrossRunChecksState>(initialState)
 
-let subscribedClient: ApiClient | null = null
+let subscribedClient: WindowClient | null = null
 
 function listen(): void {
   if (subscribedClient === getRpcClient()) return

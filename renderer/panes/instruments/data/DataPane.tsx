@@ -1,17 +1,15 @@
-import { useEffect } from 'react'
 import { isRealTimeHost } from '../../../../app/model/protocol/run-types.ts'
 import { formatShortcut, useCommandHandlers } from '../../../base/commands/command-registry.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { labStore } from '../../../base/store/lab.ts'
-import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { panesStore } from '../../../base/store/visible-panes.ts'
 import { useStore } from '../../../create-store.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { getRunNotReproducibleMessage } from '../../../workspace/run-settings/not-reproducible-notice.ts'
 import { DataAtPlayhead } from './DataAtPlayhead.tsx'
-import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
+import { sqlQueryStore } from './query-store.ts'
 import { SqlConsole } from './SqlConsole.tsx'
 
 // The console must not hide a part that the user chooses on the map.
@@ -35,7 +33,6 @@ export function DataPane() {
   const open = useStore(sqlQueryStore, (state) => state.open)
   const hasRows = useRun(({ rows }) => rows > 0)
   const isMeasured = useRun(({ spec }) => isRealTimeHost(spec?.host))
-  useSavedQueries()
   if (!hasRows || !open) return <DataAtPlayhead />
   if (!isMeasured) return <SqlConsole />
   return (
@@ -67,23 +64,6 @@ export function SqlConsoleToggle() {
 function openConsole(): void {
   sqlQueryStore.set({ open: true })
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.sql textarea')?.focus())
-}
-
-let hasLoadedQueries = false
-/** Loads the user's saved queries once. */
-function useSavedQueries(): void {
-  useEffect(() => {
-    if (hasLoadedQueries) return
-    hasLoadedQueries = true
-    getRpcClient()
-      .readPreferences()
-      .then(
-        ({ queries }) => restoreSavedQueries(queries),
-        () => {
-          hasLoadedQueries = false
-        },
-      )
-  }, [])
 }
 
 /** Registers the command that opens the SQL console. */

@@ -5,6 +5,7 @@ import { Menu, MenuItem } from '../../../base/controls/Menu.tsx'
 import { Select } from '../../../base/controls/Select.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { labStore } from '../../../base/store/lab.ts'
+import { usePreference } from '../../../base/store/preferences.ts'
 import { useStore } from '../../../create-store.ts'
 import { isMacOS } from '../../../platform.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
@@ -26,7 +27,8 @@ const debounceMs = 120
 
 /** A SQL console that queries a service's tables, or the run's trace tables, as of the cursor. */
 export function SqlConsole() {
-  const { isWholeRun, texts, waiting } = useStore(sqlQueryStore, (state) => state)
+  const { isWholeRun, waiting } = useStore(sqlQueryStore, (state) => state)
+  const texts = usePreference('queryTexts')
   const lab = useStore(labStore, ({ id }) => id) ?? ''
   const run = useRun((state) => state.run)
   const cursorRow = useRun((state) => state.cursorRow)
@@ -142,7 +144,7 @@ function useSelectedScope(services: readonly ServiceTables[]): string {
 }
 
 function QueryHistoryMenu({ onChoose }: { onChoose: (sql: string) => void }) {
-  const history = useStore(sqlQueryStore, (state) => state.history)
+  const history = usePreference('queryHistory')
   if (history.length === 0) return null
   return (
     <Menu trigger={<IconButton icon="clock" label={t('tables.queryHistory')} />}>

@@ -1,10 +1,8 @@
 /** The state of the SQL console: the query, the tables that it targets, and its result. */
 
 import type { SqlQueryResult } from '../../../../app/model/protocol/sql-query.ts'
-import { saveWhenConnected } from '../../../base/store/held-saves.ts'
-import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
-import { registerSaveOnPageLeave } from '../../../base/store/save-on-page-leave.ts'
-import { SaveTimer } from '../../../base/store/save-timer.ts'
+import { preferencesStore, updatePreferences } from '../../../base/store/preferences.ts'
+import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../../create-store.ts'
 
 /** The scope that selects the run's trace tables instead of a service's tables. */
@@ -18,10 +16,6 @@ export interface SqlConsoleState {
   scope: string
   /** True if the run's trace tables include events after the cursor. */
   isWholeRun: boolean
-  /** The query text, keyed by `<lab> <scope>`. */
-  texts: Readonly<Record<string, string>>
-  /** Previous queries, newest first. */
-  history: readonly string[]
   /** The last query, which is repeated when the cursor moves. */
   lastRequest: QueryRequest | null
   waiting: boolean
@@ -34,8 +28,6 @@ export const sqlQueryStore = createStore<SqlConsoleState>({
   open: false,
   scope: traceTablesQueryScope,
   isWholeRun: false,
-  texts: {},
-  history: [],
   lastRequest: null,
   waiting: false,
   result: null,
@@ -93,56 +85,12 @@ export async function runSqlQuery(query: QueryRequest): Promise<void> {
 export function addToQueryHistory(sql: string): void {
   const text = sql.trim()
   if (text === '') return
-  sqlQueryStore.set(({ history }) => ({
-    history: [text, ...history.filter((entry) => entry !== text)].slice(0, maxHistory),
-  }))
-  saveWhenConnected(() => saveInHistory(text)).catch(showError)
+  const others = preferencesStore.get().queryHistory.filter((entry) => entry !== text)
+  updatePreferences({ queryHistory: [text, ...others].slice(0, maxHistory) })
 }
 
-/** Another window may have added queries since this one loaded them. */
-async function saveInHistory(text: string): Promise<void> {
-  const stored = parseSavedQueries((await getRpcClient().readPreferences()).queries).history
-  const value = [...new Set([text, ...stored, ...sqlQueryStore.get().history])].slice(0, maxHistory)
-  await getRpcClient().savePreferences({
-    changedEntries: [{ path: ['queries', 'history'], value }],
-  })
-}
-
-/** Updates the query text and saves it to the preferences after a short delay. */
 export function setSqlQueryText(key: string, text: string): void {
-  sqlQueryStore.set(({ texts }) => ({ texts: { ...texts, [key]: text } }))
-  unsavedTexts.set(key, text)
-  saveTimer.start()
-}
-
-const unsavedTexts = new Map<string, string>()
-const saveTimer = new SaveTimer(saveTexts)
-registerSaveOnPageLeave(async () => saveTexts())
-
-function saveTexts(): void {
-  saveTimer.cancel()
-  const changedEntries = [...unsavedTexts].map(([key, value]) => ({
-    path: ['queries', 'texts', key],
-    value,
-  }))
-  unsavedTexts.clear()
-  if (changedEntries.length > 0)
-    saveWhenConnected(() => getRpcClient().savePreferences({ changedEntries })).catch(showError)
-}
-
-/** Ignores any values that have an unexpected type. */
-function parseSavedQueries(saved: unknown): { texts: Record<string, string>; history: string[] } {
-  const { texts, history } = (saved ?? {}) as { texts?: unknown; history?: unknown }
-  const isText = (entry: unknown): entry is string => typeof entry === 'string'
-  const entries = Object.entries(typeof texts === 'object' && texts !== null ? texts : {})
-  return {
-    texts: Object.fromEntries(entries.filter(([, text]) => isText(text))),
-    history: Array.isArray(history) ? history.filter(isText).slice(0, maxHistory) : [],
-  }
-}
-
-export function restoreSavedQueries(saved: unknown): void {
-  sqlQueryStore.set(parseSavedQueries(saved))
+  updatePreferences({ queryTexts: { ...preferencesStore.get().queryTexts, [key]: text } })
 }
 
 /** Returns the default query for a scope. */

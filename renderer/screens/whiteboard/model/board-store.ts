@@ -114,12 +114,7 @@ function mergeAnswers(
 
 /** Follows other windows and editors until the returned function is called. */
 export function watchBoard(challenge: string): () => void {
-  return watchSavedWork({
-    drafts: [drafts],
-    isDisplayed: ({ lab, kind }) =>
-      lab === labStore.get().id && (kind === 'board' || kind === 'debrief'),
-    reload: () => reloadBoard(challenge),
-  })
+  return watchSavedWork({ kind: 'board', drafts: [drafts], reload: () => reloadBoard(challenge) })
 }
 
 async function reloadBoard(challenge: string): Promise<void> {
@@ -223,7 +218,7 @@ export async function startOver(
   from: 'start' | 'empty' = 'start',
 ): Promise<void> {
   await finishSaves()
-  // The reset causes a reload, which lacks the step that undoes it.
+  // A reload during the reset would lack the step that undoes it.
   const { history } = boardStore.get()
   const { board } = await getRpcClient().resetBoard({ challenge })
   const { backups, hash } = await getRpcClient().openBoard({ challenge })

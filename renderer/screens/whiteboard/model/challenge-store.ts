@@ -2,6 +2,11 @@
 
 import type { ApiParams, ApiResult } from '../../../../app/contract/api.ts'
 import type { DesignResult } from '../../../../app/contract/challenges.ts'
+import {
+  type Capacity,
+  formatCapacity,
+  hashVersion,
+} from '../../../../app/contract/compared-texts.ts'
 import { patternWorkspaceId } from '../../../../app/contract/workspace-id.ts'
 import { hasCurrentRules } from '../../../../app/design/challenge/challenge-revision.ts'
 import {
@@ -15,7 +20,6 @@ import { splitFaultList } from '../../../../app/model/protocol/input-settings.ts
 import { catalogueStore } from '../../../base/store/catalog.ts'
 import { getDesignFiles } from '../../../base/store/design-files.ts'
 import { showVariant } from '../../../base/store/displayed-code.ts'
-import { saveWhenConnected } from '../../../base/store/held-saves.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { flushPendingCodeEdits } from '../../../base/store/save-code.ts'
@@ -85,8 +89,12 @@ export async function loadChallengeProgress(challenge: string): Promise<void> {
   challengeStore.set(({ progress }) => ({ progress: { ...progress, [challenge]: loaded } }))
 }
 
-export async function saveEstimate(estimate: ApiParams<'saveEstimate'>): Promise<void> {
-  await saveWhenConnected(() => getRpcClient().saveEstimate(estimate))
+/** `base` is the estimate that the form showed before the user changed it. */
+export async function saveEstimate(
+  estimate: ApiParams<'saveEstimate'>,
+  base: Capacity | undefined,
+): Promise<void> {
+  await getRpcClient().saveEstimate({ ...estimate, baseHash: hashVersion(formatCapacity(base)) })
   await loadChallengeProgress(estimate.challenge)
 }
 

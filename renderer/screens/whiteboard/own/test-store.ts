@@ -1,4 +1,5 @@
 /** Tests the open design, and holds the latest test of each design. */
+
 import { useEffect } from 'react'
 import { hashDesign } from '../../../../app/design/challenge/design-workspace.ts'
 import { checkModel } from '../../../../app/design/model/check-model.ts'
@@ -14,6 +15,7 @@ import {
   showNotice,
 } from '../../../base/store/rpc-client-and-notices.ts'
 import { flushPendingCodeEdits } from '../../../base/store/save-code.ts'
+import { useWorkVersion } from '../../../base/store/watch-saved-work.ts'
 import { createStore, useStore } from '../../../create-store.ts'
 import { closePopover, findOperation, select } from '../editing/board-actions.ts'
 import { boardStore, getBoardKit } from '../model/board-store.ts'
@@ -52,11 +54,12 @@ const getTestedData = (design: Design): unknown =>
 
 /** Loads the test that is stored with a design. A newer test in this window stays. */
 export function useStoredTest({ challenge: { id }, design: { spec, mode } }: StageState): void {
+  const version = useWorkVersion('challenges')
   useEffect(() => {
     const { kit } = boardStore.get().opened!
     const key = getTestKey(id, mode)
     const keep = ({ test }: { test: StoredModelTest | null }) => {
-      if (test === null || key in testStore.get().tests) return
+      if (test === null || test.at <= (testStore.get().tests[key]?.at ?? '')) return
       const { board, files } = test
       const design = board
         ? analyzeBoard(getBoardKit(board, kit), board, 1)
@@ -64,7 +67,7 @@ export function useStoredTest({ challenge: { id }, design: { spec, mode } }: Sta
       testStore.set(({ tests }) => ({ tests: { ...tests, [key]: { ...test, design } } }))
     }
     getRpcClient().readOwnTest({ challenge: id, mode }).then(keep).catch(showError)
-  }, [id, mode])
+  }, [id, mode, version])
 }
 
 export function useDesignTest({

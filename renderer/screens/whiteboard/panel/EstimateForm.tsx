@@ -1,5 +1,6 @@
 import { type FormEvent, useState } from 'react'
 import type { CapacityEstimate, ChallengeContents } from '../../../../app/contract/challenges.ts'
+import type { Capacity } from '../../../../app/contract/compared-texts.ts'
 import { findEstimatedTrial } from '../../../../app/design/challenge/design-workspace.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { NumberField } from '../../../base/controls/NumberField.tsx'
@@ -16,18 +17,23 @@ export function EstimateForm(props: {
   saved: CapacityEstimate | undefined
 }) {
   const { challenge, stage, saved } = props
-  const [isChanged, setChanged] = useState(false)
-  const [values, setValues] = useState<Partial<CapacityEstimate>>(saved ?? {})
-  const change = (name: string, value?: number) => {
-    setValues({ ...values, [name]: value })
-    setChanged(true)
-  }
+  const [edit, setEdit] = useState<{
+    base: Capacity | undefined
+    values: Partial<Capacity> | undefined
+  }>()
+  const { base, values } = edit ?? { base: saved, values: saved }
+  const change = (name: string, value?: number) =>
+    setEdit({ base, values: { ...values, [name]: value } })
   const { title } = challenge.spec.trials[findEstimatedTrial(challenge.spec, stage)]!
   const save = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    const { cores = 0, databases = 0, bill = 0 } = values
-    saveEstimate({ challenge: challenge.id, stage, cores, databases, bill }).then(
-      () => setChanged(false),
+    const { cores = 0, databases = 0, bill = 0 } = values ?? {}
+    const capacity = { cores, databases, bill }
+    const sent = { base: capacity, values }
+    setEdit(sent)
+    saveEstimate({ challenge: challenge.id, stage, ...capacity }, base).then(
+      // The user can have continued to type during the save.
+      () => setEdit((latest) => (latest === sent ? undefined : latest)),
       showError,
     )
   }
@@ -41,7 +47,7 @@ export function EstimateForm(props: {
             {t(`challenge.${name}`)}
             <NumberField
               label={t(`challenge.${name}`)}
-              value={values[name]}
+              value={values?.[name]}
               min={0}
               max={1_000_000}
               onChange={(value) => change(name, value)}
@@ -53,7 +59,7 @@ export function EstimateForm(props: {
       <div className="row">
         <Button type="submit">{t('challenge.saveEstimate')}</Button>
         <span role="status" className="dim">
-          {saved && !isChanged && t('challenge.estimateSaved')}
+          {saved && !edit && t('challenge.estimateSaved')}
         </span>
       </div>
     </form>
