@@ -8,7 +8,7 @@ export interface CodeToken {
 const keywords = [
   /as|async|await|break|case|catch|class|const|continue|default|do|else|export|extends|false/,
   /finally|for|from|function|if|import|in|instanceof|interface|let|new|null|of|return|switch/,
-  /this|throw|true|try|type|typeof|undefined|void|while|yield/,
+  /this|throw|true|try|type|typeof|undefined|using|void|while|yield/,
 ].map(({ source }) => source)
 
 type Grammar = readonly (readonly [kind: CodeToken['kind'], pattern: string])[]
