@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { listStartedTasks } from './list-started-tasks.ts'
 
 export interface OverridingLoader {
   /** A file and a line, such as `src/config.ts:3`, or `The command`. */
@@ -55,14 +56,17 @@ const codeRules: readonly Rule[] = [
   },
 ]
 
+const useOtherLoader =
+  'Use a loader that keeps existing variables, such as node --env-file or uv run --env-file.'
+const startDirectly = `Start the program without that tool. ${useOtherLoader}`
+
 const envFile = String.raw`["']?(\S*/)?[\w.-]*\.env(?!/)\b`
 const commandRules: readonly Rule[] = [
   {
     pattern: new RegExp(
-      String.raw`(?<=^|[\s;&|("'])(source|\.)\s+${envFile}(?![\w.-]*/)|\$\((cat|grep|xargs|sed)\b[^)\n]*\s${envFile}`,
+      String.raw`(?<=^|[\s;&|("'@])(source|\.)\s+${envFile}(?![\w.-]*/)|\$\((shell )?(cat|grep|xargs|sed)\b[^)\n]*\s${envFile}`,
     ),
-    correction:
-      'Use a loader that keeps existing variables, such as node --env-file or uv run --env-file.',
+    correction: useOtherLoader,
   },
   {
     pattern: /\b(env-cmd|dotenv( -f \S+)? run)\b/,
@@ -72,6 +76,45 @@ const commandRules: readonly Rule[] = [
   {
     pattern: /\bdotenvx?\b[^\n&|;]* (-o|--override|--overload)\b/,
     correction: 'Remove the option that overrides.',
+  },
+  {
+    pattern: /\b((foreman|honcho|nf|overmind) (start|run|s)|heroku local|pipenv run|direnv exec)\b/,
+    unless: /(-e|--env)[ =]\/dev\/null|PIPENV_DONT_LOAD_ENV=|OVERMIND_SKIP_ENV=/,
+    correction: startDirectly,
+  },
+  // A detached container is not the program.
+  {
+    pattern: /\b(docker|podman) run\b(?!.* (-d|--detach)\b)(.|\\\n)*--env-file\b/,
+    correction: startDirectly,
+  },
+]
+
+interface Runner {
+  readonly command: RegExp
+  /** Matches the names of its files. */
+  readonly file: RegExp
+  /** Matches the setting with which it loads a `.env` file over the environment. */
+  readonly setting?: RegExp
+  readonly hasTasks?: boolean
+}
+
+/** An `include` in a Makefile is harmless, because of `protect-from-make.ts`. */
+const runners: readonly Runner[] = [
+  { command: /(?<![\w-])g?make(?=[\s;"']|$)/, file: /^(GNUm|[Mm])akefile$/, hasTasks: true },
+  {
+    command: /(?<![\w-])just(?=[\s;"']|$)/,
+    file: /^\.?justfile$/i,
+    setting: /^set +dotenv-override\b(?! *:= *false)/m,
+    hasTasks: true,
+  },
+  { command: /(?<![\w-])task(?=[\s;"']|$)/, file: /^taskfile(\.dist)?\.ya?ml$/i, hasTasks: true },
+  { command: /\bmise\b/, file: /^\.?mise(\.\w+)?\.toml$/, setting: /\b(_\.|env_)file *=/ },
+  { command: /\bpoe\b/, file: /^pyproject\.toml$/, setting: /\benvfile *=/ },
+  { command: /\bpdm\b/, file: /^pyproject\.toml$/, setting: /\benv_file(\.| *= *\{ *)override\b/ },
+  {
+    command: /\b(docker|podman)[ -]compose\b.* (up|run)\b(?!.* (-d|--detach|--wait)\b)/,
+    file: /^(docker-)?compose(\.\w+)?\.ya?ml$/,
+    setting: /\benv_file:/,
   },
 ]
 
@@ -132,26 +175,57 @@ function readPackageScripts(folder: string): Map<string, unknown> {
   }
 }
 
+/** A text that the program's command leads to, and the rules that apply to it. */
+interface Source {
+  readonly text: string
+  readonly rules: readonly Rule[]
+  /** Present if the text is part of a file. */
+  readonly start?: { readonly file: string; readonly line: number }
+}
+
+function* listRunnerSources(folder: string, command: string): Generator<Source> {
+  const named = command.match(/(?<= (-f|--(just|task|make)?file)[ =])\S+/g)
+  for (const { command: pattern, file: filePattern, setting, hasTasks } of runners) {
+    if (!pattern.test(command)) continue
+    for (const file of named ?? readdirSync(folder).filter((name) => filePattern.test(name))) {
+      const text = readText(path.resolve(folder, file))
+      if (setting !== undefined) {
+        const correction = `Remove that setting. ${useOtherLoader}`
+        yield { text, rules: [{ pattern: setting, correction }], start: { file, line: 1 } }
+      }
+      for (const task of hasTasks ? listStartedTasks(text, command) : [])
+        yield { text: task.text, rules: commandRules, start: { file, line: task.line } }
+    }
+  }
+}
+
 export function findOverridingLoader(
   folder: string,
   command: string,
 ): OverridingLoader | undefined {
   const scripts = readPackageScripts(folder)
-  // The command leads to the scripts that it names, and those lead to further ones.
-  const commands = new Map([['The command', command]])
+  // The command leads to the scripts and the tasks that it names, and those lead to further ones.
+  const sources = new Map<string, Source>([['The command', { text: command, rules: commandRules }]])
   const namedFiles: string[] = []
-  for (const [place, text] of commands) {
-    const found = search(text, commandRules)
+  for (const [place, { text, rules, start }] of sources) {
+    const found = search(text, rules)
     if (found !== undefined)
       return {
-        place: place.endsWith('.sh') ? `${place}:${found.line}` : place,
+        place: start === undefined ? place : `${start.file}:${start.line + found.line - 1}`,
         correction: found.correction,
       }
-    for (const word of text.split(/[\s"';&|]+/)) {
+    if (rules !== commandRules) continue
+    for (const call of text.replace(/^\s*(#|@?echo\b).*/gm, '').split(/[\n;&|]+/))
+      for (const source of listRunnerSources(folder, call))
+        sources.set(JSON.stringify([source.start, source.rules === commandRules]), source)
+    for (const word of text.split(/(?:[\s"';&|]|(?<=\t)@)+/)) {
       const script = /\b(npm|pnpm|yarn|bun|node --run)\b/.test(text) && scripts.get(word)
-      if (typeof script === 'string') commands.set(`The script "${word}" in package.json`, script)
-      else if (word.endsWith('.sh')) commands.set(word, readText(path.resolve(folder, word)))
-      else if (sourcePattern.test(word)) namedFiles.push(word)
+      if (typeof script === 'string')
+        sources.set(`The script "${word}" in package.json`, { text: script, rules })
+      else if (word.endsWith('.sh')) {
+        const start = { file: path.normalize(word), line: 1 }
+        sources.set(word, { text: readText(path.resolve(folder, word)), rules, start })
+      } else if (sourcePattern.test(word)) namedFiles.push(word)
     }
   }
   for (const file of [...namedFiles, ...listSourceFiles(folder)]) {

@@ -1,5 +1,7 @@
+import { execFileSync, spawnSync } from 'node:child_process'
 import { parseEnv } from 'node:util'
 import { describe, expect, test } from 'vitest'
+import { createTestFolder, writeFiles } from '../../../tests/support/temporary-files.ts'
 import { createProgramEnvironment, type ProgramSettings } from './program-environment.ts'
 
 type Variables = Record<string, string>
@@ -270,3 +272,33 @@ test('without an alias, a host includes its port, so that a default port leads n
     missingPorts: ['DB_PORT'],
   })
 })
+
+test.skipIf(spawnSync('make', ['--version']).error).for(['run', 'nested'])(
+  'a Makefile that includes .env keeps the addresses of the run in `make %s`',
+  async (target) => {
+    const files = {
+      '.env': [
+        'DATABASE_URL=postgresql://db.example/shop',
+        'MAILER_URL=http://mail.example',
+        'SEARCH_URL=http://search.example',
+        'PORT=3000',
+        'API_KEY=real',
+        'LEVEL=file',
+      ].join('\n'),
+    }
+    const folder = createTestFolder('orrery-make-')
+    const print = '@printenv DATABASE_URL MAILER_URL SEARCH_URL PORT API_KEY LEVEL TMP'
+    const Makefile = `include .env\nexport\nTMP = build\nrun:\n\t${print}\nnested:\n\t@$(MAKE) run\n`
+    writeFiles(folder, { ...files, Makefile })
+    // An outer make passes its options and the variables of its command line in MAKEFLAGS.
+    const shell = { PATH: process.env.PATH!, MAKEFLAGS: 's -- PORT=1', LEVEL: 'a', SEARCH_URL: '' }
+    const chosen = { API_KEY: String.raw`a $b #c\ d` }
+    const { variables: env } = await create({ shell, files, chosen })
+    const printed = execFileSync('make', [target], { cwd: folder, env, encoding: 'utf8' })
+    expect(env.MAILER_URL).toContain('127.0.0.1:70')
+    expect(printed.trimEnd().split('\n')).toEqual([
+      ...[addresses.postgres.order, env.MAILER_URL, '', '4', chosen.API_KEY],
+      ...['file', 'build'],
+    ])
+  },
+)

@@ -2,9 +2,14 @@
 import { toVariableName } from '../../../app/content/project/translate-addresses.ts'
 import type { LiveAddresses } from '../../../app/model/protocol/live-types.ts'
 import { formatJdbcUrl, loopbackHost } from './addresses/address-values.ts'
-import { type Destinations, redirectAddresses } from './addresses/redirect-addresses.ts'
+import {
+  type Destinations,
+  namesAddress,
+  redirectAddresses,
+} from './addresses/redirect-addresses.ts'
 import { isToolVariable } from './addresses/variable-names.ts'
 import { mergeVariables, type UserVariables } from './merge-variables.ts'
+import { protectFromMake } from './protect-from-make.ts'
 
 type Variables = Record<string, string>
 
@@ -111,22 +116,29 @@ export async function createProgramEnvironment(
   const inherited = Object.entries(user.inherited).filter(
     ([name]) => !libpqOptionPattern.test(name),
   )
-  const variables = {
-    ...(Object.fromEntries(inherited) as Variables),
+  const redirected = {
     ...Object.fromEntries(pinned.map((name) => [name, values.get(name)!])),
     ...Object.fromEntries(redirection.variables),
     ...listLibpqOverrides(user),
     ...own,
+  }
+  const required = { ...user.chosen, no_proxy: noProxy, NO_PROXY: noProxy, PORT: String(port) }
+  const variables: Variables = {
+    ...(Object.fromEntries(inherited) as Variables),
+    ...redirected,
     TMPDIR: temporaryFolder,
     TMP: temporaryFolder,
     TEMP: temporaryFolder,
     // A killed process loses its buffered output.
     PYTHONUNBUFFERED: '1',
-    ...user.chosen,
-    no_proxy: noProxy,
-    NO_PROXY: noProxy,
-    PORT: String(port),
+    ...required,
   }
+  // The shell can hide an address of a file behind a value that is none.
+  const hidden = user.files
+    .flatMap((file) => Object.entries(file.variables))
+    .flatMap(([name, value]) => (name in variables && namesAddress(name, value) ? name : []))
+  const protectedNames = [...Object.keys({ ...redirected, ...required }), ...hidden]
+  Object.assign(variables, protectFromMake(variables, protectedNames))
   const { possibleListeners, missingPorts } = redirection
   return { variables, possibleListeners, missingPorts }
 }
