@@ -25,6 +25,17 @@ test.each([
 })
 
 test.each([
+  ...['LDAP_BIND_PW', 'LDAP_BINDPW', 'DB_PW_PROD', 'DB_PWD_2', 'ldap.bindPw', 'NEXUS_PSW'],
+  ...['DB_PSWD', 'DBPASS', 'KEYSTOREPASS', 'VPN_PSK', 'STRIPE_SK', 'S3_CREDS', 'API_TKN'],
+  ...['SSH_PRIVKEY', 'MASTERKEY', 'APIKEY_2', 'HSM_PIN', 'DOOR_PASSCODE', 'DBPASSWORD_OLD'],
+])('%s is secret', (name) => expect(listSecrets(name, secret)).toContain(secret))
+
+test('the password of a URL is also secret without its escapes', () => {
+  expect(listSecrets('DATABASE_URL', 'postgres://ann:a%40b@db.example')).toEqual(['a%40b', 'a@b'])
+})
+
+test.each([
+  ...['OLDPWD', 'PW_TEST_REPORTER', 'DB_PW_FILE', 'PROXY_BYPASS', 'GIT_ASKPASS', 'VALKEY'],
   'PORT',
   'PWD',
   'IDEMPOTENCY_KEY',

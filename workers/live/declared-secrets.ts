@@ -4,6 +4,7 @@ import {
   type MapCredential,
   mapTextCredentials,
 } from '../../app/analysis/inputs/map-credentials.ts'
+import { decodeEscapes } from '../../app/analysis/inputs/percent-escapes.ts'
 import { minDistinctiveLength } from '../../app/analysis/inputs/value-forms.ts'
 
 /** Returns the placeholder of the secret. */
@@ -12,8 +13,14 @@ type AddSecret = (value: string) => string
 export type Variable = readonly [name: string, value: string]
 
 /** `docs/reference/own-programs.md` describes these rules. */
-const secretWord =
-  /(^|_)(KEYS?|SECRETS?|TOKENS?|PASS(WORD|WD|PHRASE)?|CREDENTIALS?|SALT|PEPPER|PAT)(_|\d*$)/
+const secretWords = [
+  '(API|APP|AUTH|ACCESS|SECRET|PRIV(ATE)?|MASTER|LICENSE|SIGNING|ENC(RYPTION)?)?KEYS?',
+  '[A-Z]*(SECRET|TOKEN)S?|TKN|TOK|CRED(ENTIAL)?S?|SALT|PEPPER|PAT|PSK|(?<=_)SK|PIN',
+  '[A-Z]*(PASS(WORDS?|WR?D|PHRASE|CODE)|(?<!BY|COM|ASK)PASS|PSWD?|PWD)',
+  // The variables of Playwright start with `PW_`.
+  '(?!^PW_)[A-Z]*PW',
+]
+const secretWord = new RegExp(String.raw`(^|_)(${secretWords.join('|')})(_|\d*$)`)
 const ordinaryName =
   /^(OLD)?PWD$|(IDEMPOTENCY|PARTITION|ROUTING|SHARD|CACHE|LOCK|QUEUE|PUBLIC)_KEY|_(FILE|PATH|DIR|UR[IL]|HEADER|NAME|PREFIX|TABLE|TOPIC|QUEUE)$/
 /** The address itself grants access, as that of a chat's webhook does. */
@@ -33,7 +40,11 @@ export function isSecretVariable(name: string, value: string): boolean {
 export function addVariableSecrets(variables: Iterable<Variable>, add: AddSecret): void {
   for (const [name, value] of variables) {
     if (value === '') continue
-    mapTextCredentials(value, (_, secret) => add(secret))
+    mapTextCredentials(value, (_, secret) => {
+      // A driver decodes the password of a URL.
+      for (const form of new Set([secret, decodeEscapes(secret)])) add(form)
+      return secret
+    })
     if (secretAddressName.test(normalizeName(name)))
       for (const [part] of value.matchAll(addressPart)) add(part)
     if (!isSecretVariable(name, value)) continue

@@ -2,6 +2,7 @@
  * Replaces the copies of many values in one pass over a text, as the Rabin-Karp algorithm does. A
  * rolling hash of 16 characters finds the places at which a value can start.
  */
+import { decodeWithPositions } from './percent-escapes.ts'
 import { minDistinctiveLength as startLength } from './value-forms.ts'
 
 const multiplier = 31
@@ -11,6 +12,15 @@ const oldestWeight = Number(BigInt.asIntN(32, BigInt(multiplier) ** BigInt(start
 const maxExamples = 32
 /** Orrery and PostgreSQL end a shortened text with these marks. */
 const ellipsis = /…|\.\.\./
+
+/** A URL inside another URL is escaped twice. */
+const maxDecodings = 2
+
+interface Copy {
+  readonly start: number
+  readonly end: number
+  readonly replacement: string
+}
 
 /** The values that have the same start. */
 interface Group {
@@ -49,28 +59,53 @@ export class CopyIndex {
       group.lengths = [...group.lengths, value.length].sort((a, b) => b - a)
   }
 
-  replace(text: string, { mayBeShortened, keepsLength }: CopyOptions = {}): string {
+  /** Also replaces a copy in which any characters are escaped as in a URL. */
+  replace(text: string, { mayBeShortened = false, keepsLength }: CopyOptions = {}): string {
     if (this.#groups.size === 0) return text
+    const copies = this.#findEscaped(text, mayBeShortened, maxDecodings)
     let replaced = ''
     let copiedUntil = 0
+    for (const copy of copies.sort((a, b) => a.start - b.start || b.end - a.end)) {
+      if (copy.start < copiedUntil) continue
+      const { start, end, replacement } = copy
+      const length = end - start
+      replaced += text.slice(copiedUntil, start)
+      replaced += keepsLength ? replacement.padEnd(length, '*').slice(0, length) : replacement
+      copiedUntil = end
+    }
+    return replaced + text.slice(copiedUntil)
+  }
+
+  #findEscaped(text: string, mayBeShortened: boolean, decodings: number): Copy[] {
+    const copies = this.#find(text, mayBeShortened)
+    const decoded = decodings > 0 ? decodeWithPositions(text) : undefined
+    if (decoded === undefined) return copies
+    const { positions } = decoded
+    const escaped = this.#findEscaped(decoded.text, mayBeShortened, decodings - 1)
+    return copies.concat(
+      escaped.map((it) => ({ ...it, start: positions[it.start]!, end: positions[it.end]! })),
+    )
+  }
+
+  #find(text: string, mayBeShortened: boolean): Copy[] {
+    const copies: Copy[] = []
+    let foundUntil = 0
     let hash = 0
     for (let end = 1; end <= text.length; end++) {
       const start = end - startLength
       const oldest = start > 0 ? Math.imul(text.charCodeAt(start - 1), oldestWeight) : 0
       hash = (Math.imul(hash, multiplier) + text.charCodeAt(end - 1) - oldest) | 0
-      const group = start >= copiedUntil ? this.#groups.get(hash) : undefined
+      const group = start >= foundUntil ? this.#groups.get(hash) : undefined
       if (group === undefined) continue
       const rest = text.slice(start, start + group.lengths[0]!)
       const copy =
         this.#findWhole(rest, group) ??
         (mayBeShortened ? this.#findShortened(rest, group) : undefined)
       if (copy === undefined) continue
-      const { length, replacement } = copy
-      replaced += text.slice(copiedUntil, start)
-      replaced += keepsLength ? replacement.padEnd(length, '*').slice(0, length) : replacement
-      copiedUntil = start + length
+      foundUntil = start + copy.length
+      copies.push({ start, end: foundUntil, replacement: copy.replacement })
     }
-    return replaced + text.slice(copiedUntil)
+    return copies
   }
 
   #findWhole(text: string, { lengths }: Group) {

@@ -11,9 +11,16 @@ import {
   mapInputCredentials,
 } from '../../../app/analysis/inputs/map-credentials.ts'
 import { joinRedisCommand, splitRedisCommand } from '../../../app/model/protocol/user-inputs.ts'
+import { isSecretVariable } from '../declared-secrets.ts'
 
 /** Returns the columns of a table in their order, or none if the table is unknown. */
 export type ListColumns = (table: string) => readonly string[]
+
+/** Returns the value of a column or of a cache key without its credentials. */
+export type MapStored = (name: string, value: string) => string
+
+const canBeSecret = (column: string): boolean =>
+  isCredential(column, '') || isSecretVariable(column, '')
 
 const insertHead =
   /\binsert\s+into\s+(?:[\w"]+\.)?"?(\w+)"?(?:\s+as\s+\w+)?\s*(?:\(([^()]*)\)\s*)?values\s*(?=\()/gi
@@ -55,7 +62,7 @@ interface InsertedValue {
 function* readInsertedValues(sql: string, listColumns: ListColumns): Generator<InsertedValue> {
   for (const { 0: head, 1: table, 2: list, index } of sql.matchAll(insertHead)) {
     const columns = list?.split(',').map((it) => it.replace(/["\s]/g, '')) ?? listColumns(table!)
-    if (!columns.some((column) => isCredential(column, ''))) continue
+    if (!columns.some(canBeSecret)) continue
     const start = index + head.length
     let depth = 0
     let position = 0
@@ -80,7 +87,7 @@ export function nameParams(sql: string, listColumns: ListColumns): Map<number, s
   }))
   return new Map(
     [...compared, ...readInsertedValues(sql, listColumns)]
-      .filter(({ column, token }) => token.startsWith('$') && isCredential(column, ''))
+      .filter(({ column, token }) => token.startsWith('$') && canBeSecret(column))
       .map(({ column, token }) => [Number(token.slice(1)) - 1, column]),
   )
 }
@@ -89,13 +96,13 @@ export function nameParams(sql: string, listColumns: ListColumns): Map<number, s
 export function mapInsertedStrings(
   sql: string,
   listColumns: ListColumns,
-  map: MapCredential,
+  mapStored: MapStored,
 ): string {
   let mapped = ''
   let copiedUntil = 0
   for (const { column, token, at } of readInsertedValues(sql, listColumns)) {
     if (!token.startsWith("'") || token.length < 3 || at < copiedUntil) continue
-    const value = mapColumn(column, token.slice(1, -1).replaceAll("''", "'"), map)
+    const value = mapStored(column, token.slice(1, -1).replaceAll("''", "'"))
     mapped += `${sql.slice(copiedUntil, at)}'${value.replaceAll("'", "''")}'`
     copiedUntil = at + token.length
   }
@@ -103,13 +110,13 @@ export function mapInsertedStrings(
 }
 
 /** In `SET mailer:token abc`, the value has the name of its key. `HSET` names each of its own. */
-export function mapCacheValues(sent: string, map: MapCredential): string {
+export function mapCacheValues(sent: string, map: MapCredential, mapStored: MapStored): string {
   const { command } = mapInputCredentials({ command: sent }, map)
   const words = splitRedisCommand(command) ?? []
   const [verb = '', key = ''] = words
   const index = /^P?SETEX$/i.test(verb) ? 3 : 2
   const value = words[index]
   if (!/^(P?SETEX|SET|SETNX|GETSET)$/i.test(verb) || value === undefined) return command
-  const mapped = mapColumn(key.split(':').at(-1)!, value, map)
+  const mapped = mapStored(key.split(':').at(-1)!, value)
   return mapped === value ? command : joinRedisCommand(words.with(index, mapped))
 }

@@ -113,3 +113,50 @@ test.each([
   const redactor = new RunRedactor({}, Object.entries({ MAILER_KEY: key, SMTP_PASS: 'short' }))
   expect(redactor.redactOutput(line)).toBe(expected)
 })
+
+test.each([
+  ['URLSearchParams', 'Tr0ub%C3%A4dor%23horse%21+*%7E%2F%2Bbattery'],
+  ['quote_plus and url.QueryEscape', 'Tr0ub%C3%A4dor%23horse%21+%2A~%2F%2Bbattery'],
+  ['quote', 'Tr0ub%C3%A4dor%23horse%21%20%2A~/%2Bbattery'],
+  ['encodeURI', 'Tr0ub%C3%A4dor#horse!%20*~/+battery'],
+  ['an encoder with small letters', 'Tr0ub%c3%a4dor%23horse!+*%7e%2f%2bbattery'],
+  ['two encoders', 'Tr0ub%25C3%25A4dor%2523horse%2521%2B*%257E%252F%252Bbattery'],
+])('replaces a secret that was escaped by %s', (_, copy) => {
+  const variables = Object.entries({ PARTNER_PASSWORD: 'Tr0ubädor#horse! *~/+battery' })
+  const format = (it: string): string => `100% a%20%C3%A4%FF&p=${it}&q=${it}%26b`
+  expect(new RunRedactor({}, variables).redactOutput(format(copy))).toBe(format('placeholder-1'))
+})
+
+test.each([
+  ['smtp_pass=a+b%2C%21&c', 'smtp_pass=placeholder-1&c'],
+  ['{"pass": "a b,!", "note": "a b,!"}', '{"pass": "placeholder-1", "note": "a b,!"}'],
+  ['{"key": 1}', '{"key": 1}'],
+])('with a short secret, prints %j as %j', (line, expected) => {
+  const redactor = new RunRedactor({}, Object.entries({ SMTP_PASS: 'a b,!', USE_KEY: '1' }))
+  expect(redactor.redactOutput(line)).toBe(expected)
+})
+
+test('replaces a short secret in objects and columns that have the name of a variable', () => {
+  const createRun = (pass: string, pin: string | number) => ({
+    spec: {
+      lab,
+      liveRecording: {
+        inputs: [
+          query('insert into t (a, smtp_pass) values ($1, $2)', 'a', pass),
+          query(`insert into t (smtp_pass) values ('${pass}')`),
+          command(`SET smtp:pass ${pass}`),
+        ],
+      },
+    },
+    done: {
+      shapes: [{ ...shapes[0], columns: ['smtp_pass'], rows: [[pass], ['other']] }],
+      changes: [],
+      result: { tables: { shop: { t: [{ doc: { smtp: { pass, pin }, note: 'smtp9Xk2pw' } }] } } },
+    },
+  })
+  const variables = Object.entries({ SMTP_PASSWORD: 'smtp9Xk2pw', HSM_PIN: '482913' })
+  const run = { ...createRun('smtp9Xk2pw', 482913), trace: new TraceReader() }
+  expect(
+    new RunRedactor({ lab }, variables).redactRun(run as unknown as FinishedRun),
+  ).toMatchObject(createRun('placeholder-1', 'placeholder-2'))
+})

@@ -21,13 +21,14 @@ import { mapParams, replaceInBinary, replaceInLiveInput } from '../replace-in-li
 import { TraceCopy } from './copy-trace.ts'
 import {
   type ListColumns,
+  type MapStored,
   mapCacheValues,
   mapColumn,
   mapInsertedStrings,
   nameParams,
   readCreatedTables,
 } from './map-stored-credentials.ts'
-import { replaceInOutput, replaceNamedCopies } from './replace-in-fields.ts'
+import { isNamedCopy, replaceInOutput, replaceNamedCopies } from './replace-in-fields.ts'
 
 export interface FinishedRun {
   readonly spec: RunSpec
@@ -89,6 +90,13 @@ export class RunRedactor extends CredentialLog {
     return replaced
   }
 
+  #mapNamed(name: string, value: string, map: MapCredential): string {
+    return isNamedCopy(this.replacer, name, value) ? map(name, value) : mapColumn(name, value, map)
+  }
+
+  readonly #replaceInColumn: MapStored = (name, value) =>
+    this.#mapNamed(name, value, this.#replaceStored)
+
   #replaceInInput(input: UntimedInput): UntimedInput {
     const named = input.kind === 'data' ? this.#replaceInStatement(input) : input
     return replaceInLiveInput(this.replacer, this.protoFiles, named)
@@ -97,16 +105,19 @@ export class RunRedactor extends CredentialLog {
   #replaceInStatement(input: UntimedInput & { kind: 'data' }): UntimedInput {
     const { sql, command, extended } = input
     if (command !== undefined)
-      return { ...input, command: mapCacheValues(command, this.#replaceStored) }
+      return {
+        ...input,
+        command: mapCacheValues(command, this.#replaceStored, this.#replaceInColumn),
+      }
     if (sql === undefined) return input
     const statement = {
       ...input,
-      sql: mapInsertedStrings(sql, this.#listColumns, this.#replaceStored),
+      sql: mapInsertedStrings(sql, this.#listColumns, this.#replaceInColumn),
     }
     if (extended?.params === undefined) return statement
     const columns = nameParams(sql, this.#listColumns)
     const params = mapParams(extended, (text, index) =>
-      columns.has(index) ? mapColumn(columns.get(index)!, text, this.#replaceStored) : text,
+      columns.has(index) ? this.#replaceInColumn(columns.get(index)!, text) : text,
     )
     return { ...statement, extended: { ...extended, params } }
   }
@@ -141,7 +152,7 @@ export class RunRedactor extends CredentialLog {
   }
 
   #redactText(name: string, text: string): string {
-    const named = mapColumn(name, text, this.replacer.replace)
+    const named = this.#mapNamed(name, text, this.replacer.replace)
     return this.#count(text, this.replacer.replaceCopies(named, { mayBeShortened: true }))
   }
 
@@ -157,6 +168,8 @@ export class RunRedactor extends CredentialLog {
       const bytes = replaceInBinary(this.replacer, Buffer.from(value, 'base64'))
       return this.#count(value, bytes.toString('base64')) as T
     }
+    if (typeof value === 'number' && isNamedCopy(this.replacer, name, String(value)))
+      return this.#redactText(name, String(value)) as T
     if (Array.isArray(value)) return value.map((item) => this.#redactValue(item, name)) as T
     const isRecord = typeof value === 'object' && value !== null && !(value instanceof Date)
     if (!isRecord || ArrayBuffer.isView(value)) return value
@@ -188,7 +201,7 @@ export class RunRedactor extends CredentialLog {
   followTrace(): (source: TraceReader) => TraceReader {
     const copy = new TraceCopy({
       mapName: (name) => {
-        const named = mapInsertedStrings(name, this.#listColumns, this.#replaceStored)
+        const named = mapInsertedStrings(name, this.#listColumns, this.#replaceInColumn)
         return this.#redactText('', this.#count(name, named))
       },
       mapPayload: (payload) => this.#redactPayload(payload),
@@ -203,7 +216,7 @@ export class RunRedactor extends CredentialLog {
       row.map((cell, index) => {
         if (cell === null) return null
         const name = columns.get(`${service} ${table}`)?.[index] ?? ''
-        return this.#redactText('', this.#count(cell, mapColumn(name, cell, this.#replaceStored)))
+        return this.#redactText('', this.#count(cell, this.#replaceInColumn(name, cell)))
       })
     return {
       shapes: shapes.map((it) => ({ ...it, rows: it.rows.map((row) => redactRow(it, row)) })),
