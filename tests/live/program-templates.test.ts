@@ -31,6 +31,8 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     [{ payload: ['{id}', 'v{verison}'] }, /"payload" .* placeholder \{verison\}/],
     [{ payload: ['{id}', '{signature}'] }, /"payload" .* placeholder \{signature\}/],
     [{ payload: ['{id}', '{accountId}'] }, /"payload" .* placeholder \{accountId\}/],
+    [{ payload: ['{id}', 'for {event_id}'] }, /placeholder \{event_id\}.*write \\u007bevent_id\}/],
+    [{ payload: ['{id}', '{event.id}'] }, /"payload" .* placeholder \{event\.id\}/],
     [{ payload: ['{{id}}'] }, /"payload" .* placeholder \{\{id\}\}/],
   ] as const)('rejects %j', async ([changes, message]) => {
     const { code, error } = await runOrreryCli('run', await createLab('webhook', changes))
@@ -45,6 +47,11 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     const file = path.join(lab, 'settings.json')
     writeFileSync(file, encode(JSON.stringify({ route: 'nächtlich' }, null, 2)))
     expect((await runOrreryCli('run', lab)).error).toMatch(/"route" in settings.json must be/)
+  })
+
+  test('the job also rejects every unknown placeholder', async () => {
+    const lab = await createLab('job', { payload: ['{id}', 'Dear {name}'] })
+    expect((await runOrreryCli('run', lab)).error).toContain('unknown placeholder {name}')
   })
 
   test('names the line of invalid JSON, and the option that the lab needs', async () => {
@@ -65,10 +72,10 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
       payload: 'PAYLOAD',
       headers: 'HEADERS',
     })
-    const rest = String.raw`"n":820982911946154508,"2":[10.50,1e3],"1":"Dear {name}, {constructor} \u007bid} ë"`
+    const rest = String.raw`"n":820982911946154508,"2":[10.50,1e3],"1":"Dear \u007bname}, {} {a: 1} \u007bid} ë"`
     const file = path.join(lab, 'settings.json')
     const text = readFileSync(file, 'utf8')
-      .replace('"PAYLOAD"', `{ "id": "{id}",\r\n ${rest}, "kind": "{toString}" }`)
+      .replace('"PAYLOAD"', `{ "id": "{id}",\r\n ${rest} }`)
       .replace('"HEADERS"', '{ "x-shop": 820982911946154508 }')
     writeFileSync(file, text)
     const { error } = await runOrreryCliIn(
@@ -78,9 +85,7 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
       '--service',
       `${service}='${process.execPath}' echo.mjs`,
     )
-    expect(error.replace(/"a\d+"/, 'ID')).toContain(
-      `820982911946154508 {"id":ID,${rest},"kind":"{toString}"}`,
-    )
+    expect(error.replace(/"a\d+"/, 'ID')).toContain(`820982911946154508 {"id":ID,${rest}}`)
   })
 
   test('tells the effects of a job apart by all their columns', slow, async (context) => {

@@ -51,33 +51,13 @@ function readAsWritten(name: string): string {
   return value.join('')
 }
 
-/** Two words differ by one typing mistake if they have one of these in common. */
-const listShortenings = (word: string): string[] => [
-  word,
-  ...[...word].map((_, index) => word.slice(0, index) + word.slice(index + 1)),
-]
-
-/** A payload can contain text such as `Dear {name}`, but not what looks like a placeholder. */
-function resemblesPlaceholder(word: string, isWholeString: boolean): boolean {
-  const text = word.toLowerCase()
-  return Object.values(placeholders)
-    .flat()
-    .some(
-      (name) =>
-        (isWholeString && (text.startsWith(name) || text.endsWith(name))) ||
-        listShortenings(name).some((it) => listShortenings(text).includes(it)),
-    )
-}
-
 for (const [name, allowed] of Object.entries(placeholders)) {
-  const json = readAsWritten(name)
-  for (const { 0: text, 1: word, index } of json.matchAll(/\{?\{ *([\w-]+) *\}\}?/g)) {
-    const isWholeString = json.startsWith(`"${text}"`, index - 1)
-    const isValid = allowed.some((it) => text.startsWith(`{${it}}`))
-    if (isValid || (name === 'payload' && !resemblesPlaceholder(word!, isWholeString))) continue
+  for (const [text] of readAsWritten(name).matchAll(/\{?\{ *\w[\w.-]* *\}\}?/g)) {
+    if (allowed.some((it) => text.startsWith(`{${it}}`))) continue
     const choices = allowed.map((it) => `{${it}}`).join(', ')
+    const escaped = text.replaceAll('{', '\\u007b')
     throw new Error(
-      `"${name}" in settings.json has the unknown placeholder ${text}. It can contain ${choices}. To send a brace as text, write \\u007b.`,
+      `"${name}" in settings.json has the unknown placeholder ${text}. It can contain ${choices}. To send the braces as text, write ${escaped} instead.`,
     )
   }
 }
