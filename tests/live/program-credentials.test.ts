@@ -106,7 +106,8 @@ async function runWithoutLeak({ skip }: TestContext, files: object, ...args: str
       text.match(credential),
       `${name}: ${text.match(/.{0,99}(invented|-pw|c0ffee)/)}`,
     ).toBeNull()
-  expect(statSync(path.join(folder, 'saved/bug.md')).mode & 0o777).toBe(0o600)
+  for (const [name] of saved.filter(([name]) => name !== 'empty'))
+    expect(statSync(path.join(folder, 'saved', name!)).mode & 0o777, name).toBe(0o600)
   const repeat = async (...flags: string[]): Promise<string> =>
     (await runOrreryCliIn(folder, 'replay', 'saved/bug.orrery', '--approve-code', ...flags)).out
   return { out, error, report: read('bug.md'), replay: JSON.parse(replay), repeat }
@@ -162,7 +163,8 @@ describe.skipIf(!canRunPrograms)('credentials', { timeout: 120_000 }, () => {
         return new Response()
       })`
     const files = { 'services/receiver.ts': receiver }
-    const { report, repeat } = await runWithoutLeak(context, files, 'run', './lab', ...save)
+    const args = ['run', './lab', ...save, '--csv', 'saved']
+    const { report, repeat } = await runWithoutLeak(context, files, ...args)
     expect(report).toContain('"header":"Bearer placeholder-2"')
     expect(await repeat('--lab', './lab')).toContain('replayed: identical')
   })

@@ -121,7 +121,7 @@ export async function executeRunCommand(
     )
   }
   if (csv !== undefined) {
-    const lines = await writeRunCsvFiles(csv, done)
+    const lines = await writeRunCsvFiles(csv, { spec, trace, done })
     if (isTextOutput) await terminal.print(...lines)
     else for (const line of lines) terminal.printError(line)
   }

@@ -5,13 +5,16 @@ import {
   writeMetricSeriesCsv,
   writeMetricTotalsCsv,
 } from '../../../app/analysis/formats/run-csv.ts'
-import type { RunDoneReport } from '../../../app/model/protocol/run-types.ts'
+import { hasInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { TableHistory } from '../../../app/model/trace/indexes/table-history.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { writeFileFromChunks } from './write-file.ts'
+import { type FinishedRun, redactSettings } from '../../live/redaction/run-redactor.ts'
+import { privateFileMode, writeFileFromChunks } from './write-file.ts'
 
 /** Writes the files and returns status lines. */
-export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Promise<string[]> {
+export async function writeRunCsvFiles(folder: string, run: FinishedRun): Promise<string[]> {
+  const { spec, done, redactor } = redactSettings(run)
+  const mode = hasInputSettings(spec) || redactor !== undefined ? privateFileMode : undefined
   const { result, series, shapes, changes } = done
   const tables = new TableHistory(shapes, changes)
   tables.extend(changes.length)
@@ -23,7 +26,7 @@ export async function writeRunCsvFiles(folder: string, done: RunDoneReport): Pro
   ]
   const replaced: string[] = []
   for (const { name, chunks } of files) {
-    if (await writeFileFromChunks(path.join(folder, name), chunks)) replaced.push(name)
+    if (await writeFileFromChunks(path.join(folder, name), chunks, mode)) replaced.push(name)
   }
   const names = files.map(({ name }) => name).join(', ')
   return [
