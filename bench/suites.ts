@@ -329,6 +329,22 @@ export const suites: readonly Suite[] = [
         title: '100 transactions on three rows with 50 connections, on the command line',
         baseline: { id: 'locks-usual', name: 'four connections' },
       },
+      {
+        id: 'hot-row',
+        title: '100 transactions on one row with 10 connections',
+        baseline: { id: 'separate-rows', name: 'separate rows' },
+      },
+      { id: 'many-waiters', title: '300 updates of one row with 75 connections' },
+      {
+        id: 'most-waiters',
+        title: 'The same updates with 200 connections',
+        baseline: { id: 'many-waiters', name: '75 connections' },
+      },
+      {
+        id: 'sleeping-backfill',
+        title: 'A procedure that commits and sleeps 100 times',
+        baseline: { id: 'backfill', name: 'the same work without sleeping' },
+      },
     ],
   },
   {

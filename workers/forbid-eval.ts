@@ -1,6 +1,6 @@
 /** Confirms that a lab process cannot compile strings to code in its host contexts. */
 import { setFlagsFromString } from 'node:v8'
-import { noCodeGenerationFlag } from '../app/simulation/supervisor/v8-flags.ts'
+import { noCodeGenerationFlag } from './v8-flags.ts'
 
 function canGenerateCode(): boolean {
   try {

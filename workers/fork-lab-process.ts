@@ -12,7 +12,7 @@ import type {
   SupervisorClock,
 } from '../app/simulation/supervisor/lab-process-interface.ts'
 import { formatMachineInfoArg } from '../app/simulation/supervisor/machine-info.ts'
-import { labProcessFlags } from '../app/simulation/supervisor/v8-flags.ts'
+import { labProcessFlags } from './v8-flags.ts'
 
 /** The number of stderr characters that are retained to explain a process failure. */
 export const maxStderrTailLength = 4_096

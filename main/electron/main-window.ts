@@ -1,6 +1,7 @@
 /** Creates the window, which is sandboxed and can show only the app's page. */
 import { BrowserWindow, nativeImage, shell, type WebContents } from 'electron'
 import { apiMethodNames } from '../../app/contract/api.ts'
+import { windowFlags } from '../../workers/v8-flags.ts'
 import { appOrigin } from './app-session.ts'
 import { preloadMethodsArgPrefix } from './ipc-channels.ts'
 import { minWindowSize } from './window-bounds.ts'
@@ -22,8 +23,7 @@ export function createMainWindow(preload: string, iconFile: string): BrowserWind
       preload,
       additionalArguments: [
         `${preloadMethodsArgPrefix}${apiMethodNames.join(',')}`,
-        // With much free memory, V8 would otherwise let the garbage of playback double the heap.
-        '--js-flags=--heap-growing-percent=30 --max-semi-space-size=8',
+        `--js-flags=${windowFlags.join(' ')}`,
       ],
       sandbox: true,
       contextIsolation: true,

@@ -13,8 +13,8 @@ import type {
   LabProcessExit,
 } from '../../app/simulation/supervisor/lab-process-interface.ts'
 import { formatMachineInfoArg } from '../../app/simulation/supervisor/machine-info.ts'
-import { labProcessFlags } from '../../app/simulation/supervisor/v8-flags.ts'
 import { maxStderrTailLength } from '../../workers/fork-lab-process.ts'
+import { labProcessFlags } from '../../workers/v8-flags.ts'
 
 /** The maximum wait for stderr to close after a process exits. It normally closes immediately. */
 const stderrDrainMs = 500

@@ -4,8 +4,7 @@ import vm from 'node:vm'
 import { chromium } from '@playwright/test'
 import { rolldown } from 'rolldown'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
-import { labProcessFlags } from '../../app/simulation/supervisor/v8-flags.ts'
-import { listLazyWasmFlags } from '../../workers/v8-flags.ts'
+import { labProcessFlags, listWasmFlags, windowFlags } from '../../workers/v8-flags.ts'
 import { chromiumFlags, findBrowser } from '../e2e/browser.ts'
 import { launchSheetBrowser } from '../figures/figure-sheet.ts'
 import { runServicesAndCollectLogs } from '../globals/run-services.ts'
@@ -76,8 +75,9 @@ test.runIf(process.platform === 'linux')('sets only V8 flags that Chromium has',
   const milestone = Number(/(\d+)\.\d+\.\d+/.exec(version)![1])
   const flags = [
     ...labProcessFlags,
-    ...listLazyWasmFlags(`${Math.floor(milestone / 10)}.${milestone % 10}`),
-    ...['--expose-gc', '--heap-growing-percent=30', '--max-semi-space-size=8', '--no-such-flag'],
+    ...windowFlags,
+    ...listWasmFlags(`${Math.floor(milestone / 10)}.${milestone % 10}`),
+    ...['--expose-gc', '--no-such-flag'],
   ]
   const args = [...chromiumFlags, `--js-flags=${flags.join(' ')}`]
   const server = await chromium.launchServer({ executablePath, env, args, host: '127.0.0.1' })

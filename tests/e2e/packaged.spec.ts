@@ -156,9 +156,17 @@ function defineCommandTests(): void {
     const acid = 'run acid-transactions --variant naive --scenario last-seats --seed 1'
     const report = await runCommand(folder, `${acid} --fail-on-violation`, 3)
     expect(report).toMatch(/reproduce +orrery run acid-transactions/)
-    // On Windows, runs in which statements wait for locks are not deterministic.
-    if (process.platform !== 'win32')
-      expect(report).toContain(readLabRecords()['acid-transactions']!.runs['last-seats naive 1'])
+    expect(report).toContain(readLabRecords()['acid-transactions']!.runs['last-seats naive 1'])
+  })
+
+  test('has a runtime that can suspend a large WebAssembly stack', async ({ orrery }) => {
+    const lab = path.join(orrery.folder, 'suspended-stack')
+    cpSync(path.join(e2eRepositoryRoot, 'tests/fixtures/suspended-stack-lab'), lab, {
+      recursive: true,
+    })
+    const command = startCommand(orrery.folder, 'run ./suspended-stack --fail-on-violation')
+    const advice = 'Compare native-stacks.ts and v8-flags.ts with the V8 of this Electron.'
+    expect(await command.ended, `${command.output}\n${advice}`).toBe(0)
   })
 
   test('grades the hand-in files of an earlier release', async ({ orrery: { folder } }) => {

@@ -68,8 +68,6 @@ test('reproduces the golden fingerprints', async ({ orrery }) => {
         })
       }, request)
       expect(result.error).toBeNull()
-      // On Windows, runs in which statements wait for locks are not deterministic.
-      if (lab === 'acid-transactions' && process.platform === 'win32') continue
       expect(`${key} ${result.fingerprint}`).toBe(`${key} ${expected}`)
     }
   }

@@ -116,6 +116,7 @@ const layers: readonly Layer[] = [
       'workers/read-pairing-index.ts',
       'workers/retry-rename.ts',
       'workers/starters.ts',
+      'workers/v8-flags.ts',
       'workers/servers/list-missing-programs.ts',
     ],
     packages: ['node:', 'electron', 'ws', 'zod'],

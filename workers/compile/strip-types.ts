@@ -6,7 +6,7 @@ import { createRequire } from 'node:module'
 import { type Program, parse } from 'acorn'
 import type { transformSync } from 'amaro'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
-import { enableLazyWasmCompilation } from '../v8-flags.ts'
+import { setWasmFlags } from '../v8-flags.ts'
 import { findMarkdownFence, markdownFenceMessage } from './pasted-code-errors.ts'
 import { createSourceLineFinder, retainSourceLines } from './retain-lines.ts'
 import { createCompileProblem } from './source-file.ts'
@@ -34,7 +34,7 @@ const transform: typeof transformSync = (source, options) => {
  * flags are set.
  */
 function load(): typeof transformSync {
-  enableLazyWasmCompilation()
+  setWasmFlags()
   return (require('amaro') as { transformSync: typeof transformSync }).transformSync
 }
 

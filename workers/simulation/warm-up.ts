@@ -2,8 +2,7 @@
  * Performs the setup work of the first runs while the user is reading, and releases resources after
  * a long idle period.
  */
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
+import { collectGarbage } from '../v8-flags.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
 import { executeSingleRun } from './single-run.ts'
 import { createWarmUpLab } from './warm-up-lab.ts'
@@ -80,14 +79,6 @@ export class WarmUpScheduler {
     collectGarbage()
     this.#steps = [() => pool.warm()]
   }
-}
-
-/** Forces a garbage collection, which an idle process would not start by itself. */
-function collectGarbage(): void {
-  setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
-  setFlagsFromString('--no-expose-gc')
-  collect()
 }
 
 /** Executes a small hidden run to warm up the JIT compiler and PostgreSQL. */

@@ -1,6 +1,7 @@
 /**
- * Byte-exact snapshots of an embedded PostgreSQL with all of its backends, including those that
- * wait. They restore in milliseconds, and they share whatever did not change.
+ * Byte-exact snapshots of an embedded PostgreSQL with all of its backends. They restore in
+ * milliseconds, and they share whatever did not change. One in which a backend waits is valid only
+ * until that backend continues.
  */
 import type { Backends, BackendsState } from './backends.ts'
 import { type FileSnapshot, FileSnapshotter } from './file-snapshots.ts'

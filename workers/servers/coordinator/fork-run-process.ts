@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { labProcessFlags } from '../../../app/simulation/supervisor/v8-flags.ts'
+import { labProcessFlags } from '../../v8-flags.ts'
 import type { AppendLog } from '../interprocess/append-log.ts'
 
 /** What every child process of a run is started with. */

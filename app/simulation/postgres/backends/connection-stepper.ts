@@ -16,7 +16,7 @@ import { FifoQueue } from '../statement-queue.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 import type { PostgresCluster, WaitingReply } from '../wire/cluster-interface.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
-import { findLockWait } from './lock-waits.ts'
+import { TableNames, toLockWait } from './lock-waits.ts'
 import type { PooledConnection } from './pooled-connection.ts'
 
 /** Work that occupies the database until it calls `done`. */
@@ -35,7 +35,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
   /** The open connections, in the order in which they were opened. */
   readonly connections = new Set<PooledConnection<J>>()
   readonly #byProcessId = new Map<number, PooledConnection<J>>()
-  readonly #owner: OwnerConnection
+  readonly #tableNames: TableNames
   readonly #cluster: PostgresCluster
   readonly #host: DatabaseActorHost<J>
   readonly #listener: StepperListener<J>
@@ -53,7 +53,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
     listener: StepperListener<J>,
     seed: number,
   ) {
-    this.#owner = owner
+    this.#tableNames = new TableNames(owner)
     this.#cluster = owner.port
     this.#host = host
     this.#listener = listener
@@ -249,7 +249,9 @@ export class ConnectionStepper<J extends DatabaseJob> {
       const { transaction } = holder.backend
       return { session, transaction, row: transaction === null ? (latestJob.row ?? 0) : openingRow }
     }
-    return this.#attempt(() => findLockWait(this.#owner, backend.processId, findHolder)) ?? null
+    const awaited = this.#attempt(() => this.#cluster.findAwaitedLock(backend.processId))
+    if (!awaited) return null
+    return this.#attempt(() => toLockWait(awaited, this.#tableNames, findHolder)) ?? null
   }
 
   #complete(

@@ -52,6 +52,12 @@ export interface CommitHold {
 /** Work that yields whenever it must pause. Other connections run until it is continued. */
 export type PausableWork<T> = Generator<WaitingReply | CommitHold, T, void>
 
+/** How much of an unfinished response has been read. */
+interface EarlyProgress {
+  bytes: number
+  changes: number
+}
+
 const administratorShutdownError: DatabaseErrorFields = {
   severity: 'FATAL',
   code: '57P01',
@@ -278,35 +284,36 @@ export class BackendConnection {
   ): PausableWork<CompletedReply | null> {
     const { response } = this
     let reply = first
-    let earlyCount = 0
+    const early: EarlyProgress = { bytes: 0, changes: 0 }
     while (reply.state === 'waiting') {
-      earlyCount = this.#readEarlyChanges(reply.committedLength, earlyCount)
+      this.#readEarlyChanges(reply.committedLength, early)
       yield reply
       // A crash of the database can have ended the backend during the wait.
       reply = this.#cluster.resume(this.processId)
     }
     response.read(reply.length, description)
-    if (earlyCount > 0) response.rowChanges = response.rowChanges.slice(earlyCount)
+    if (early.changes > 0) response.rowChanges = response.rowChanges.slice(early.changes)
     this.#dropUnchangedSettings()
     if (reply.state === 'ready') {
       this.timeouts.valuesMs = reply.timeouts
       this.relationWork.add(reply.relations, this.isIdle)
       return reply
     }
-    this.#readEarlyChanges(reply.committedLength ?? 0, earlyCount)
+    this.#readEarlyChanges(reply.committedLength ?? 0, early)
     this.endError ??= response.error ?? this.#evictionError
     response.setError(this.endError)
     response.status = PgTransactionStatus.idle
     return null
   }
 
-  /** Each reply repeats the earlier ones. Returns the number of changes that have been read. */
-  #readEarlyChanges(length: number, readCount: number): number {
-    if (length === 0) return readCount
+  /** Reads the changes that a request has committed since its previous wait. */
+  #readEarlyChanges(committedLength: number, early: EarlyProgress): void {
+    if (committedLength <= early.bytes) return
     const part = new PgResponseParser(this.#cluster, Date)
-    part.read(length, createEmptyPgDescription())
-    this.earlyChanges = this.earlyChanges.concat(part.rowChanges.slice(readCount))
-    return part.rowChanges.length
+    part.read(committedLength, createEmptyPgDescription(), Date, early.bytes)
+    this.earlyChanges = this.earlyChanges.concat(part.rowChanges)
+    early.bytes = committedLength
+    early.changes += part.rowChanges.length
   }
 
   /** Unlike a server, PGlite also reports a setting that a statement has changed and restored. */

@@ -171,19 +171,20 @@ export class PgResponseParser {
   }
 
   /**
-   * Parses `answer[0..length)`. Rows are decoded with `description`, which is updated if the
+   * Parses `responseBuffer[from..length)`. Rows are decoded with `description`, which is updated if the
    * response contains a new one. For several statements, the rows of the last one are retained.
    */
   read(
     length: number,
     description: PgStatementDescription,
     times: TimestampConstructor = this.#dates,
+    from = 0,
   ): void {
     const port = this.#port
     const bytes = port.responseBuffer
     const progress = description.driver?.progress
     this.#clear(null)
-    let offset = 0
+    let offset = from
     while (offset < length) {
       const end = offset + 1 + int32(bytes, offset + 1)
       const body = offset + 5
