@@ -280,6 +280,19 @@ describe('a live lab', { timeout: 120_000 }, () => {
     await lab.stop()
   })
 
+  test("gives a client its backend's process ID and the name of its database", async () => {
+    const lab = await serveLab('acid-transactions')
+    // Both services share one database.
+    for (const name of ['tickets', 'bank']) {
+      const client = await connect({ connectionString: lab.postgres[name] })
+      const { rows } = await client.query(`select pg_backend_pid() as id, datname,
+        (select catalog_name from information_schema.information_schema_catalog_name)
+        from pg_database where datname = current_database()`)
+      const { processID } = client as unknown as { processID: number }
+      expect(rows).toEqual([{ id: processID, datname: name, catalog_name: name }])
+    }
+  })
+
   test('serves node-postgres', async () => {
     const lab = await serveLab('transactional-outbox')
     const config = { connectionString: Object.values(lab.postgres)[0] }

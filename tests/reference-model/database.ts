@@ -1,7 +1,9 @@
 /**
- * The reference model's database. It works on one statement at a time. Each instance has a pool of
- * connections, and a transaction keeps one of them. The programs' statements never wait for a lock.
+ * The reference model's database. It works on one statement at a time, and others run while one
+ * commits. Each instance has a pool of connections, and a transaction keeps one of them. The
+ * programs' statements never wait for a lock.
  */
+import { randomStreamIds, SeededRandom } from '../../app/simulation/engine/random.ts'
 import type { ReferenceInstance } from './instance.ts'
 import type { ReferenceSimulator } from './simulator.ts'
 
@@ -66,12 +68,17 @@ export class ReferenceDatabase {
   readonly #run: ReferenceSimulator
   #rows = 0
   #isBusy = false
+  #idleSince = 0
+  /** The work of commits that the database still owes. */
+  #debtUs = 0
+  readonly #random: SeededRandom
   readonly #pools = new Map<ReferenceInstance, Pool>()
   /** The connections whose jobs wait for the database. */
   readonly #queue: Connection[] = []
 
-  constructor(run: ReferenceSimulator) {
+  constructor(run: ReferenceSimulator, seed: number) {
     this.#run = run
+    this.#random = new SeededRandom(seed, randomStreamIds.commits)
   }
 
   /** Sends a statement and calls `done` when its result arrives. */
@@ -129,50 +136,87 @@ export class ReferenceDatabase {
         (connection.transaction === null ? waiting : connection.inbox).shift() ?? null
       if (connection.job !== null) this.#queue.push(connection)
     }
+    this.#startNext()
+  }
+
+  #startNext(): void {
     if (!this.#isBusy && this.#queue.length > 0) this.#start(this.#queue.shift()!)
+  }
+
+  #free(): void {
+    this.#isBusy = false
+    this.#idleSince = this.#run.now
   }
 
   #start(connection: Connection): void {
     const run = this.#run
     const job = connection.job!
+    const { slowness } = job.instance
+    const { rows, costUs, committedRows } = this.#execute(job)
     this.#isBusy = true
-    const { rows, costUs } = this.#execute(job)
-    if (!(job.operation in referenceStatements))
-      connection.transaction = job.operation === 'begin' ? job.transaction : null
-    run.write('execute', job.instance.name, getStatementText(job.operation))
-    run.at(run.now + Math.round(costUs * job.instance.slowness), null, () => {
-      this.#isBusy = false
-      connection.job = null
-      if (job.operation !== 'gone')
-        run.at(run.now + referenceDatabaseCosts.linkUs, job.instance, () => {
-          run.write('rows', job.instance.name, getStatementText(job.operation))
-          job.done(rows)
-        })
-      this.#assignJobs(this.#getPool(job.instance))
+    this.#debtUs = Math.max(0, this.#debtUs - (run.now - this.#idleSince))
+    if (committedRows === 0) {
+      this.#record(connection)
+      run.at(run.now + Math.round(costUs * slowness), null, () => {
+        this.#free()
+        this.#respond(connection, rows)
+      })
+      return
+    }
+    const meanUs = referenceDatabaseCosts.commitUs * slowness
+    const owedUs = Math.min(meanUs, Math.max(0, 4 * meanUs - this.#debtUs))
+    const commitStart = run.now + Math.round(costUs * slowness + (meanUs - owedUs))
+    this.#debtUs += owedUs
+    run.at(commitStart, null, () => {
+      this.#free()
+      this.#startNext()
     })
+    run.at(commitStart + Math.round(meanUs * (0.5 + 4 * this.#random.float() ** 7)), null, () => {
+      this.#rows += committedRows
+      this.#record(connection)
+      run.at(run.now + Math.round(job.instance.slowness), null, () => this.#respond(connection, rows))
+    })
+  }
+
+  #record(connection: Connection): void {
+    const { operation, transaction, instance } = connection.job!
+    if (!(operation in referenceStatements))
+      connection.transaction = operation === 'begin' ? transaction : null
+    this.#run.write('execute', instance.name, getStatementText(operation))
+  }
+
+  #respond(connection: Connection, rows: number): void {
+    const run = this.#run
+    const job = connection.job!
+    connection.job = null
+    if (job.operation !== 'gone')
+      run.at(run.now + referenceDatabaseCosts.linkUs, job.instance, () => {
+        run.write('rows', job.instance.name, getStatementText(job.operation))
+        job.done(rows)
+      })
+    this.#assignJobs(this.#getPool(job.instance))
   }
 
   #execute({ operation, n, transaction }: Job): {
     rows: number
     costUs: number
+    committedRows: number
   } {
-    const { statementUs, rowUs, commitUs } = referenceDatabaseCosts
+    const { statementUs, rowUs } = referenceDatabaseCosts
     const inserted = transaction?.inserted ?? 0
     const rows = this.#rows + inserted
     switch (operation) {
       case 'read':
-        return { rows, costUs: statementUs + n * rowUs }
+        return { rows, costUs: statementUs + n * rowUs, committedRows: 0 }
       case 'count':
-        return { rows, costUs: statementUs + rowUs }
+        return { rows, costUs: statementUs + rowUs, committedRows: 0 }
       case 'insert':
-        if (transaction === null) this.#rows++
-        else transaction.inserted++
-        return { rows, costUs: statementUs + rowUs + (transaction === null ? commitUs : 0) }
+        if (transaction !== null) transaction.inserted++
+        return { rows, costUs: statementUs + rowUs, committedRows: transaction === null ? 1 : 0 }
       case 'commit':
-        this.#rows += inserted
-        return { rows, costUs: statementUs + (inserted > 0 ? commitUs : 0) }
+        return { rows, costUs: statementUs, committedRows: inserted }
       default:
-        return { rows, costUs: statementUs }
+        return { rows, costUs: statementUs, committedRows: 0 }
     }
   }
 }

@@ -36,7 +36,7 @@ export class ReferenceSimulator {
   readonly replicas = new Map<string, ReferenceReplica[]>()
   readonly broker = new ReferenceBroker(this)
   /** At most one service has a database. */
-  readonly database = new ReferenceDatabase(this)
+  readonly database: ReferenceDatabase
   readonly network: ReferenceNetwork
   readonly #program: RandomProgram
   readonly #turns = new Map<string, number>()
@@ -46,6 +46,7 @@ export class ReferenceSimulator {
 
   constructor(program: RandomProgram) {
     this.#program = program
+    this.database = new ReferenceDatabase(this, program.seed)
     this.network = new ReferenceNetwork(
       this,
       program,

@@ -35,7 +35,7 @@ interface ListenerState {
 
 /**
  * Replaces the query of psql's `\l`. Each database of a lab has its own server, whose catalog does
- * not know the lab's names, and an older psql asks for columns that no longer exist.
+ * not know the other ones, and an older psql asks for columns that no longer exist.
  */
 function replaceDatabaseList(sql: string, databases: readonly string[]): string {
   const [, heading, ending] = databaseListPattern.exec(sql) ?? []
@@ -129,14 +129,11 @@ class PostgresClient {
 
   /** If the connection is lost, this stays suspended and is collected with the socket. */
   async #serve(): Promise<void> {
-    const { error, asynchronousMessages } = await this.#awaitResponse()
+    const { error, processId, asynchronousMessages } = await this.#awaitResponse()
     if (error !== null) return this.fail(error.code, error.message)
     for (const message of asynchronousMessages) this.#write(encodeAsynchronousMessage(message))
     const { clients, databases } = this.#state
-    const key = Buffer.concat([
-      encodeInteger(randomInt(2 ** 31)),
-      encodeInteger(randomInt(2 ** 31)),
-    ])
+    const key = Buffer.concat([encodeInteger(processId), encodeInteger(randomInt(2 ** 31))])
     clients.set(key.toString('hex'), this)
     this.#socket.on('close', () => clients.delete(key.toString('hex')))
     this.#write(encodeMessage('K', key))

@@ -6,7 +6,6 @@
  * statements with their parameters, and `commit`.
  */
 import { planQuery } from '../../app/simulation/platform/modules/pg/plan-query.ts'
-import { needsAutocommit } from '../../app/simulation/postgres/timeouts.ts'
 import {
   createPgError,
   type DatabaseErrorFields,
@@ -29,6 +28,9 @@ export class RequestError extends Error {
 const standalonePattern =
   /^(?:vacuum|discard\s+all|(?:create|drop|reindex)\b.*\bconcurrently|lock|declare|savepoint)\b/is
 const invalidTerminationCode = '2D000'
+/** Whether a statement failed only because it cannot run inside a transaction block. */
+const needsAutocommit = (error: DatabaseErrorFields | null): boolean =>
+  error?.code === '25001' || error?.code === invalidTerminationCode
 const afterProcedureError = createPgError(
   '0A000',
   'A live run does not support a statement after a procedure that commits in the same pipeline. The procedure has committed all of its work. Send Sync after it',

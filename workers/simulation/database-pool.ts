@@ -152,7 +152,7 @@ export class DatabasePool {
     lab = '',
   ): Promise<PreparedDatabase[] | RunProblem> {
     const replicaPlans = plans.flatMap((plan) =>
-      (plan.replicaNames ?? []).map((name) => ({ ...plan, name })),
+      (plan.replicaNames ?? []).map((name) => ({ ...plan, name, primaryName: plan.name })),
     )
     const prepared = await this.#prepareEach(realm, [...plans, ...replicaPlans], migrating, lab)
     if ('code' in prepared) return prepared

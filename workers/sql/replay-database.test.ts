@@ -51,10 +51,11 @@ test('shows only committed rows at every event, in any order, even if their tabl
     [25, { isOpen: true, rows: ['{"n":0}'] }],
     [35, { isOpen: true, rows: ['{"n":0}'] }],
     [45, { isOpen: true, rows: ['{"n":0}'] }],
-    [50, { isOpen: true, rows: ['{"total":1}'] }],
+    [50, { isOpen: true, rows: ['{"n":0}'] }],
+    [52, { isOpen: true, rows: ['{"total":1}'] }],
     [60, { isOpen: false, rows: ['{"total":1}', '{"total":2}'] }],
   ])
-  for (const event of [5, 25, 35, 45, 50, 60, 45, 45, 60, 25])
+  for (const event of [5, 25, 35, 45, 50, 52, 60, 45, 45, 60, 25])
     expect(queryAt(event, 'select to_json(t) from t'), `${event}`).toEqual(expected.get(event))
 })
 

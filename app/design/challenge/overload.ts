@@ -65,8 +65,10 @@ export function listMachineJobs(trace: TraceReader, machine: string): Job[] {
     } else if (kind === EventKind.rows && trace.kind(cause) === EventKind.execute) {
       const query = trace.parent(cause)
       if (getQueriedDatabase(trace, query) !== machine) continue
-      const busyUs = Math.max(0, since(cause) - database.linkMs * 1000)
-      jobs.push({ row: query, waitUs: trace.time(cause) - trace.time(query), busyUs })
+      const { workUs = 0 } = (trace.payload(cause) ?? {}) as { workUs?: number }
+      const busyUs = workUs + Math.max(0, since(cause) - database.linkMs * 1000)
+      const waitUs = Math.max(0, trace.time(cause) - trace.time(query) - workUs)
+      jobs.push({ row: query, waitUs, busyUs })
     }
   }
   return jobs.sort((a, b) => a.row - b.row)

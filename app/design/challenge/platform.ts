@@ -5,7 +5,7 @@ import type { ChallengePlatform } from './challenge-types.ts'
  * bottlenecks appear at rates at which every request can be executed.
  */
 export const challengePlatform: ChallengePlatform = {
-  version: 7,
+  version: 8,
   zones: ['a', 'b', 'c'],
   sizes: {
     small: { cores: 1, memoryKb: 16, price: 10 },
@@ -50,7 +50,7 @@ export const challengePlatform: ChallengePlatform = {
 }
 
 /** The first version that gives the same verdicts as the current one. */
-export const firstEquivalentVersion = 7
+export const firstEquivalentVersion = 8
 
 /** The first version whose challenges ask for the same handlers as the current ones. */
 export const firstCompatibleVersion = 5

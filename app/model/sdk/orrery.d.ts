@@ -841,6 +841,8 @@ export interface LabSpec {
    * The simulated costs of database operations, in milliseconds. The defaults are 0.1 for `linkMs`,
    * 0.2 for `statementMs`, 0.002 for `rowMs`, 0.8 for `commitMs`, and 0 for `pageMs`.
    *
+   * `commitMs` is the mean duration of a commit that has written. Other statements run during it.
+   *
    * `pageMs` is the cost of each 8 kB table or index page that a statement accesses, as counted by
    * PostgreSQL. A full table scan therefore costs more than a lookup by key. Checks can read the
    * page count from the `{ pages }` payload of `execute` events. A statement that writes several

@@ -90,8 +90,9 @@ export const EventKind = {
    */
   query: 20,
   /**
-   * The database executes a statement. instance = the client; value = row count; payload = the
-   * error if it failed, or { pages } if page accesses have a cost.
+   * The database executes a statement, or finishes the commit of a write. instance = the client;
+   * value = row count; payload = the error if it failed, or { pages } if page accesses have a cost.
+   * In a design, the payload of a commit also has the `workUs` that preceded this event.
    */
   execute: 21,
   /** A query result reaches the instance. payload = rows; value = row count. */

@@ -117,6 +117,7 @@ export const randomStreamIds = {
   scenarioFaults: 4,
   gradingDuplicates: 5,
   gradingCrashes: 6,
+  commits: 7,
   connectionReads: 20,
   webSocketKeys: 21,
   fetchOrder: 30,

@@ -5,6 +5,8 @@ import type { PostgresCluster } from './wire/cluster-interface.ts'
 
 /** What a database contains when a run begins. */
 export interface InitialDatabaseState {
+  /** The name in its catalog. A read replica has that of its primary. */
+  readonly name: string
   /** The applied migrations, identified by `getMigrationKey`. */
   readonly applied: ReadonlySet<string>
   readonly tables: readonly TableTextSnapshot[]

@@ -60,7 +60,7 @@ export class DbTransaction {
   readonly line: number
   /** The state is `waiting` until BEGIN is executed. */
   state: 'waiting' | 'open' | 'over' = 'waiting'
-  /** Whether it has written, in which case its commit has a cost. */
+  /** Whether PostgreSQL has given it an ID, in which case its commit takes time. */
   hasWritten = false
   /** The error that closed its connection. Its later statements fail with this error. */
   terminatedBy: DatabaseErrorFields | null = null
@@ -97,7 +97,10 @@ export interface DatabaseJob {
   /** Execution sets either `result` or `error`. */
   result: QueryResult | null
   error: DatabaseErrorFields | null
+  /** The modeled work that has yet to elapse. */
   costUs: number
+  /** The modeled work of a statement and its commit, which elapses before it counts as executed. */
+  elapsedWorkUs?: number | undefined
   /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
   /** The table of which the job examined the most rows. */
@@ -121,10 +124,10 @@ export interface DatabaseJob {
 /** Returns the SQL of a `begin` job. */
 export const getBeginSql = ({ sql }: DatabaseJob): string => (sql === '' ? 'begin' : `begin ${sql}`)
 
-/** Adds the cost of making a job's writes durable. */
-export function chargeCommit(job: DatabaseJob, { commitUs }: DatabaseCostsUs): void {
-  job.costUs += commitUs
-  job.hasCommitted = true
+/** Adds the cost of commits that PostgreSQL has already made, as a procedure or a script can. */
+export function chargeCommits(job: DatabaseJob, count: number, costs: DatabaseCostsUs): void {
+  job.costUs += count * costs.commitUs
+  job.hasCommitted = count > 0
 }
 
 /** Abandons a job whose instance will receive no response. */
@@ -175,9 +178,7 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
   notify?(job: J, notifications: readonly PgNotification[], sender: J): void
   /** Reports that a job has begun to wait for a lock. */
   blocked?(job: J, wait: LockWait): void
-  /** Whether a fault may hold the commit of this standalone statement. */
-  mayHoldCommit?(job: J): boolean
-  /** Called before the database commits a write. Returns the time until it may do so, in µs. */
+  /** Called before the database commits a write. Returns how long a fault holds it, in µs. */
   holdCommit?(job: J): number
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: DatabaseTimeoutHost<J>
@@ -200,7 +201,7 @@ export interface DatabaseCostsUs {
   readonly statementUs: number
   /** The cost per row returned or affected. */
   readonly rowUs: number
-  /** The cost of making changes durable, at a commit or after a standalone write. */
+  /** The work of committing a write, and the mean time that such a commit takes. */
   readonly commitUs: number
   /** The cost per table or index page accessed. If it is absent, pages are not counted. */
   readonly pageUs?: number | undefined

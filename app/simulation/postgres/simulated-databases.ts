@@ -369,10 +369,6 @@ export class SimulatedDatabases
     this.#sim.payload(`fault: the transaction stays open for ${delayUs / 1000} ms`)
   }
 
-  mayHoldCommit(job: PendingStatement): boolean {
-    return !this.#holdsOnlyResponses && this.#commits.get(job.databaseName)!.mayHold(job)
-  }
-
   holdCommit(job: PendingStatement): number {
     if (this.#holdsOnlyResponses) return 0
     const commits = this.#commits.get(job.databaseName)!
@@ -718,7 +714,7 @@ export class SimulatedDatabases
     const [lane, target] = [job.instance.lane, getTargetLane(job)]
     job.executeRow = sim.record(EventKind.execute, lane, target, nameId, 0, row, request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
-    else if (job.pages) sim.payload({ pages: job.pages })
+    else this.#recordWork(job)
     if (job.instance.meter !== null && job.largestRead && job.control !== 'gone') {
       const { table, examined } = job.largestRead
       sim.metrics.tableReads.set(row, { table, examined, returned: rows })
@@ -732,6 +728,12 @@ export class SimulatedDatabases
     const { file, line } = locateLine(instance.program, job.line)
     const message = `The database of ${session.service} terminated while it was executing the statement at ${file}:${line}: ${fatal}.`
     sim.end({ code: 'database', message, file, line, service: instance.service.name })
+  }
+
+  #recordWork({ instance, pages, elapsedWorkUs }: PendingStatement): void {
+    // A design's diagnosis would otherwise miss the work that precedes the `execute` event.
+    const workUs = instance.meter === null ? undefined : elapsedWorkUs
+    if (pages || workUs) this.#sim.payload({ ...(pages && { pages }), ...(workUs && { workUs }) })
   }
 
   #recordForRaceTests(job: PendingStatement): void {
@@ -785,7 +787,7 @@ export class SimulatedDatabases
     const { instance, database, databaseName } = job
     const isReplicated = database instanceof ReadReplica || this.#replicaSets.has(databaseName)
     if (instance.meter !== null || isReplicated)
-      sim.metrics.count(`database/${databaseName}.busyMs`, us / 1000)
+      sim.metrics.count(`database/${databaseName}.busyMs`, (us + (job.elapsedWorkUs ?? 0)) / 1000)
     sim.scheduler.add(
       sim.now + us,
       ScheduledActionCode.finished,
@@ -817,8 +819,9 @@ export class SimulatedDatabases
   createRollback(job: PendingStatement): PendingStatement {
     const nameId = this.#sim.recorder.nameOf('rollback')
     const statement = { sql: '', params: null, driverOptions: undefined }
-    const outcome = { result: null, error: null, hasCommitted: false, pages: 0, writtenRows: [] }
-    return { ...job, ...statement, ...outcome, control: 'gone', transaction: null, nameId }
+    const outcome = { result: null, error: null, hasCommitted: false, writtenRows: [] }
+    const work = { pages: 0, elapsedWorkUs: undefined }
+    return { ...job, ...statement, ...outcome, ...work, control: 'gone', transaction: null, nameId }
   }
 
   notify(

@@ -11,8 +11,8 @@ const rowOverheadBytes = 28
 const measureRowBytes = (row: string): number => row.length + rowOverheadBytes
 
 /**
- * Limits the size of a database's committed rows. File sizes are not used, because no autovacuum
- * runs, so deleting rows would never free any space.
+ * Limits the size of a database's committed rows. File sizes are not used, because deleting rows
+ * seldom shrinks a file, and only after autovacuum has run.
  */
 export class StorageLimit {
   #usedBytes = 0

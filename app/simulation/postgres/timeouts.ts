@@ -5,7 +5,6 @@
  */
 
 import type { DatabaseJob } from './session-types.ts'
-import type { SqlStatementInfo } from './sql/classify-statement.ts'
 import type { SessionTimeoutsMs } from './wire/cluster-interface.ts'
 import {
   createPgError,
@@ -95,18 +94,6 @@ export function failJobAtDeadline(
   job.error = deadline.error
   job.costUs = Math.max(0, deadline.atUs - nowUs) / slowdownFactor
 }
-
-/**
- * The duration of a statement is known only after it has run, so a statement that has a deadline
- * runs inside a transaction block that can be rolled back. This is false for the statements that
- * would behave differently there.
- */
-export const canRunInTransactionBlock = ({ kind, command }: SqlStatementInfo): boolean =>
-  (kind === 'plain' || kind === 'schema') && command !== 'lock' && command !== 'declare'
-
-/** Whether a statement failed only because it cannot run inside a transaction block. */
-export const needsAutocommit = (error: DatabaseErrorFields | null): boolean =>
-  error?.code === '25001' || error?.code === '2D000'
 
 /** Explains why a run cannot continue after a job that has `hasOutlastedTimeout`. */
 export const explainUncanceled = ({ control, session }: DatabaseJob): string =>

@@ -4,7 +4,7 @@ import type { InitialDatabaseState } from '../../../app/simulation/postgres/prep
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { getOutcome, TestDatabaseScheduler } from './test-scheduler.ts'
+import { getOutcome, TestDatabaseScheduler, useMeanCommitTimes } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
@@ -12,6 +12,7 @@ let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
+useMeanCommitTimes()
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { owners: new Map([['stock', 'warehouse']]) })
@@ -35,11 +36,11 @@ test('executes one statement at a time in arrival order', () => {
   scheduler.send(1, sessionB, count)
   scheduler.send(1.1, sessionA, insert, [1])
   const log = scheduler.run()
-  // A statement costs 0.2 ms, a row 0.002 ms, and a durable commit 0.8 ms.
+  // A statement costs 0.2 ms, a row 0.002 ms, and a commit 0.8 ms. The read runs during the commit.
   expect(log).toEqual([
-    '1.0 order#1: insert into orders values ($1) → 1 (1.0)',
-    '2.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
-    '2.2 order#1: insert into orders values ($1) → 23505 (0.2)',
+    '1.2 order#2: select count(*)::int as n from orders → 1 (0.2)',
+    '2.0 order#1: insert into orders values ($1) → 1 (1.0)',
+    '2.0 order#1: insert into orders values ($1) → 23505 (0.2)',
   ])
 })
 
@@ -60,7 +61,7 @@ test('overlaps transactions, and charges for the commit of one that wrote', () =
     '1.5 order#1: insert into orders values ($1) → 1 (0.2)',
     '2.0 order#2: begin → 0 (0.2)',
     '3.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
-    '5.0 order#1: commit → 0 (1.0)',
+    '6.0 order#1: commit → 0 (1.0)',
     '7.0 order#2: select count(*)::int as n from orders → 1 (0.2)',
     '8.0 order#2: commit → 0 (0.2)',
   ])
@@ -142,7 +143,7 @@ test('queues the jobs of an instance while all connections of its pool are in us
 test('identifies the statement that a job is waiting for', () => {
   scheduler.send(1, sessionA, insert, [1], { line: 8 })
   const waiting = scheduler.send(1, sessionB, count)
-  scheduler.run(1.5)
+  scheduler.run(1.1)
   expect(scheduler.actor.waitingFor(waiting)).toBe('waits for the statement at line 8 of order.ts')
   scheduler.run()
   expect(scheduler.actor.waitingFor(waiting)).toBeNull()

@@ -1,7 +1,9 @@
 /** The input, the output, and the progress of one request to a backend. */
 import type { BackendReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
-import type { LatchWaits } from './latch-waits.ts'
+import { ComputationTimer } from './computation-timer.ts'
+import { LatchWaits } from './latch-waits.ts'
 import type { Suspendable } from './native-stacks.ts'
+import type { OperatingSystem } from './operating-system.ts'
 import { UndoneChanges } from './undone-changes.ts'
 
 /** A request changes whenever it continues, so a snapshot cannot preserve it. */
@@ -9,23 +11,25 @@ export class BackendRequest {
   /** The remaining work, which yields whenever the backend must wait. */
   steps!: Suspendable<BackendReply>
   readonly waits: LatchWaits
+  readonly timer: ComputationTimer
   readonly undone = new UndoneChanges()
   /** The response so far is `output[0..outputBytes)`. */
   output: Buffer
   outputBytes = 0
   tableStatements = 0
-  /** Whether this request, and not another that ran during a wait, took a transaction ID. */
-  hasWritten = false
-  /** The next transaction ID when the request last began or continued. */
-  nextTransactionId = 0
+  /** The number of transactions with an ID that it has committed. */
+  writeCommits = 0
+  /** Whether it has stopped before its Sync message. */
+  isCommitPending = false
   /** How often the request has continued. Abandoning it counts too. */
   resumptions = 0
   /** The messages that the backend has not read yet. */
   input: Uint8Array = new Uint8Array(0)
 
   /** The request writes to the shared `output` until it first waits. */
-  constructor(waits: LatchWaits, output: Buffer) {
-    this.waits = waits
+  constructor(system: OperatingSystem, output: Buffer) {
+    this.waits = new LatchWaits(system)
+    this.timer = new ComputationTimer(system)
     this.output = output
   }
 

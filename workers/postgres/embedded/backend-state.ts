@@ -26,10 +26,9 @@ export function readCatalogVersion(memory: TrackedMemory): number {
   return end
 }
 
-export const readNextTransactionId = (memory: TrackedMemory): number =>
-  memory.readInt32(
-    memory.readInt32(addresses.TransamVariables) + offsets.TransamVariablesData.nextXid,
-  )
+/** Returns the ID of the current backend's transaction, or 0 if it has none. */
+export const readTransactionId = (memory: TrackedMemory): number =>
+  memory.readInt32(addresses.XactTopFullTransactionId)
 
 export const readTimeouts = (memory: TrackedMemory): SessionTimeoutsMs => ({
   statement: memory.readInt32(addresses.StatementTimeout),

@@ -4,7 +4,7 @@ import type { InitialDatabaseState } from '../../../app/simulation/postgres/prep
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { TestDatabaseScheduler } from './test-scheduler.ts'
+import { getWorkUs, TestDatabaseScheduler } from './test-scheduler.ts'
 
 const commitUs = 800
 const migration = `
@@ -47,10 +47,14 @@ test.each([
   ['explain insert into t values (0)', 0],
   ["with words as (select 'insert into t') select * from words", 0],
   ['select put() where false', 0],
+  ['update t set v = 0 where v = 0', 0],
+  ['insert into t values (1) on conflict do nothing', 0],
+  ['create table if not exists t ()', 0],
+  ['notify changes', commitUs],
 ])('the commit of `%s` costs %i µs', (sql, expected) => {
   const standalone = scheduler.send(0, session, sql)
   scheduler.run()
-  expect([standalone.error, standalone.costUs]).toEqual([null, expected])
+  expect([standalone.error, getWorkUs(standalone)]).toEqual([null, expected])
   scheduler.restart(state)
   const { jobs } = scheduler.transaction(session, 1, [
     [0, 'begin'],
@@ -58,20 +62,30 @@ test.each([
     [2, 'commit'],
   ])
   scheduler.run()
-  expect(jobs.map(({ costUs }) => costUs)).toEqual([0, 0, expected])
+  expect(jobs.map(getWorkUs)).toEqual([0, 0, expected])
+})
+
+test('charges for each commit of a procedure that has written', () => {
+  const job = scheduler.send(
+    0,
+    session,
+    'do $$ begin perform put(); commit; commit; delete from t where v = 0; end $$',
+  )
+  scheduler.run()
+  expect([job.error, getWorkUs(job)]).toEqual([null, 2 * commitUs])
 })
 
 test('does not charge a read for the writes that happen while it waits', () => {
   const read = scheduler.send(0, session, 'select count(*) from t, pg_sleep(1)')
   scheduler.send(10, session, 'insert into t values (0)')
   scheduler.run()
-  expect(read.costUs).toBe(0)
+  expect(getWorkUs(read)).toBe(0)
 })
 
 test('charges for the commit of a write that precedes a wait', () => {
   const job = scheduler.send(0, session, 'select put(), pg_sleep(1)')
   scheduler.run()
-  expect(job.costUs).toBe(commitUs)
+  expect(getWorkUs(job)).toBe(commitUs)
 })
 
 test.each(['none', 'migrate'] as const)('VACUUM marks pages as all-visible (%s)', (control) => {

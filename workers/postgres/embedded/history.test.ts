@@ -6,7 +6,7 @@ import type { InitialDatabaseState } from '../../../app/simulation/postgres/prep
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { TestDatabaseScheduler } from './test-scheduler.ts'
+import { TestDatabaseScheduler, useMeanCommitTimes } from './test-scheduler.ts'
 
 const tables = `
 create table items (id int primary key, name text, price numeric(8, 2), tags text[], at timestamptz default now());
@@ -20,6 +20,7 @@ let withHistory: TestDatabaseScheduler
 let state: InitialDatabaseState
 let orderSession: DbSession
 
+useMeanCommitTimes()
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   withoutHistory = new TestDatabaseScheduler(database)
@@ -84,15 +85,15 @@ test('records inserts, updates, upserts, cascades, merges, and truncations', () 
       "items update 1|first|null|null|2026-01-01 00:00:00.000001+00 → 1|first!|null|null|2026-01-01 00:00:00.000001+00",
       "items update 2|null|null|null|2026-01-01 00:00:00.000001+00 → 2|null|null|null|2026-01-01 00:00:00.000001+00",
       "items update 3|a, "b" \\ (c)|1.50|{"x y",NULL}|2026-01-01 00:00:00+00 → 3|new|1.50|{"x y",NULL}|2026-01-01 00:00:00+00",
-      "items insert · → 4||null|null|2026-01-01 00:00:00.002006+00",
+      "items insert · → 4||null|null|2026-01-01 00:00:00.002008+00",
       "items delete 1|first!|null|null|2026-01-01 00:00:00.000001+00 → ·",
       "parts delete 1|1|null → ·",
       "parts delete 2|1|null → ·",
       "items delete 3|new|1.50|{"x y",NULL}|2026-01-01 00:00:00+00 → ·",
-      "items insert · → 9|null|null|null|2026-01-01 00:00:00.004012+00",
+      "items insert · → 9|null|null|null|2026-01-01 00:00:00.004016+00",
       "items delete 2|null|null|null|2026-01-01 00:00:00.000001+00 → ·",
-      "items delete 4||null|null|2026-01-01 00:00:00.002006+00 → ·",
-      "items delete 9|null|null|null|2026-01-01 00:00:00.004012+00 → ·",
+      "items delete 4||null|null|2026-01-01 00:00:00.002008+00 → ·",
+      "items delete 9|null|null|null|2026-01-01 00:00:00.004016+00 → ·",
       "parts delete 3|2|null → ·",
     ]
   `)

@@ -286,7 +286,8 @@ test('sends nothing besides the statement while the schema is unchanged', () => 
   database.port.watch = () => requests++
   countPages(scheduler, 'insert into small values (1), (2)')
   database.port.watch = null
-  expect(requests).toBe(1)
+  // The second request is the statement's commit.
+  expect(requests).toBe(2)
 })
 
 test('locates the pages of rows, and explains an invalid condition', () => {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { CompletedReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
 import { readStartupParameters } from '../../live/postgres-startup.ts'
-import { readNextTransactionId } from './backend-state.ts'
+import { readTransactionId } from './backend-state.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { addresses, offsets, stackRange, variablesRange } from './pglite-internals.ts'
 import type { PostgresExports } from './pglite-types.ts'
@@ -57,7 +57,13 @@ test('calls each exported function with as many arguments as it has parameters',
   const expected: { [Name in keyof PostgresExports]: Parameters<PostgresExports[Name]>['length'] } =
     {
       malloc: 1,
+      palloc: 1,
       raise: 1,
+      errstart: 2,
+      errcode: 1,
+      errmsg_internal: 2,
+      errfinish: 3,
+      IsTransactionState: 0,
       pgl_set_rw_cbs: 2,
       pgl_startPGlite: 0,
       pgl_pq_flush: 0,
@@ -102,11 +108,12 @@ test('reads each timeout from its own variable', () => {
   })
 })
 
-test('reads the next transaction ID', () => {
-  const next = readNextTransactionId(getSystem().memory)
-  expect(queryPrintableText(database, "select 'id ' || txid_current() || ';'")).toContain(
-    `id ${next};`,
-  )
+test('reads the ID of the current transaction', () => {
+  const id = connect()
+  send(id, 'begin; select 1')
+  expect(readTransactionId(getSystem().memory)).toBe(0)
+  const { text } = send(id, "select 'id ' || txid_current() || ';'")
+  expect(text).toContain(`id ${readTransactionId(getSystem().memory)};`)
 })
 
 test('reads the counters of a table, including those of savepoints', () => {

@@ -93,7 +93,12 @@ export interface PostgresModule {
 /** The functions of PostgreSQL that Orrery calls. `patch-wasm.ts` exports some of them. */
 export interface PostgresExports {
   malloc(bytes: number): number
+  palloc(bytes: number): number
   raise(signal: number): number
+  errstart(level: number, domainAt: number): number
+  errcode(code: number): number
+  errmsg_internal(formatAt: number, argumentsAt: number): number
+  errfinish(fileAt: number, line: number, functionAt: number): void
   pgl_set_rw_cbs(read: number, write: number): void
   /** Creates the client's connection and loads the rules of authentication. */
   pgl_startPGlite(): void
@@ -101,6 +106,7 @@ export interface PostgresExports {
   pq_buffer_remaining_data(): number
   RegisterXactCallback(callback: number, argument: number): void
   RegisterSubXactCallback(callback: number, argument: number): void
+  IsTransactionState(): number
   InitProcess(): void
   ProcessStartupPacket(port: number, cancelRequestAt: number): number
   PostgresMain(databaseAt: number, userAt: number): void
@@ -125,6 +131,11 @@ export interface WasmInstance {
   readonly exports: PostgresExports
 }
 
+interface WasmSymbol {
+  readonly kind: string
+  readonly name: string
+}
+
 type ImportedFunction = (...values: number[]) => unknown
 
 /** Replaces an imported function, and keeps the signature that Emscripten attached to it. */
@@ -143,6 +154,11 @@ export function replaceImport(
 export const webAssemblyApi = (
   globalThis as unknown as {
     WebAssembly: {
+      Module: {
+        new (bytes: Uint8Array): WasmModule
+        imports(module: WasmModule): WasmSymbol[]
+        exports(module: WasmModule): WasmSymbol[]
+      }
       compile(bytes: Uint8Array): Promise<WasmModule>
       instantiate(module: WasmModule, imports: WasmImports): Promise<WasmInstance>
     }

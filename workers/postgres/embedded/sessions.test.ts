@@ -5,7 +5,7 @@ import type { InitialDatabaseState } from '../../../app/simulation/postgres/prep
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { TestDatabaseScheduler } from './test-scheduler.ts'
+import { TestDatabaseScheduler, useMeanCommitTimes } from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
@@ -13,6 +13,7 @@ let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
+useMeanCommitTimes()
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)
@@ -90,6 +91,14 @@ test('isolates prepared statements and holdable cursors', () => {
   expect(scheduler.query(sessionA, 'fetch c')).toEqual([])
 })
 
+test('finds its own session by the name of its database', () => {
+  const sql = `select datname, current_catalog from pg_stat_activity
+    where datname = current_database() and pid = pg_backend_pid()`
+  expect(scheduler.query(new DbSession('order', 'order'), sql)).toEqual([
+    { datname: 'order', current_catalog: 'order' },
+  ])
+})
+
 describe('advisory locks', () => {
   test('holds a lock until every acquisition is released', () => {
     expect([scheduler.query(sessionA, tryLock), scheduler.query(sessionB, tryLock)]).toEqual([
@@ -141,7 +150,7 @@ describe('advisory locks', () => {
     expect(scheduler.run()).toMatchInlineSnapshot(`
       [
         "0.0 order#1: select pg_advisory_lock(1) → 1 (0.2)",
-        "5.0 order#2: insert into seen values (1) → 1 (1.0)",
+        "6.0 order#2: insert into seen values (1) → 1 (1.0)",
         "10.0 order#2: select pg_advisory_lock(1) → 1 (0.2)",
         "20.0 order#3: select pg_advisory_lock(1) → 1 (0.2)",
       ]

@@ -2,7 +2,7 @@
  * Tests statement behavior: schema changes, sleeping, rejected statements, time, randomness, and
  * final tables.
  */
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -116,7 +116,7 @@ test('terminates a loop that polls the clock and charges the time that it waited
   )
   scheduler.run()
   expect(job.error).toBeNull()
-  expect(Math.round(job.costUs / 1000)).toBe(31)
+  expect(Math.round(job.costUs / 1000)).toBe(30)
 })
 
 test('reports infinite recursion as an error', () => {
@@ -142,8 +142,10 @@ test('rejects COPY FROM STDIN in statements and migrations', () => {
 })
 
 test('fails every job after the backend terminates, and recovers in the next run', async () => {
-  // In this build, an encoding conversion calls a missing function.
-  expect(scheduler.query(sessionA, "select convert_to('é', 'LATIN1')")).toMatch(/^57P02/)
+  vi.spyOn(database.instance!.system, 'pollLatch').mockImplementationOnce(() => {
+    throw new Error('a trap')
+  })
+  expect(scheduler.query(sessionA, 'select pg_sleep(1)')).toMatch(/^57P02/)
   expect(scheduler.query(sessionA, 'select 1')).toMatch(/^57P02 the database has terminated/)
   scheduler.restart(state)
   expect(scheduler.query(sessionA, 'select 1 as n')).toEqual([{ n: 1 }])

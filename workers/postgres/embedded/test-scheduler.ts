@@ -1,3 +1,5 @@
+import { beforeEach, vi } from 'vitest'
+import { SeededRandom } from '../../../app/simulation/engine/random.ts'
 import { DatabaseActor } from '../../../app/simulation/postgres/backends/database-actor.ts'
 import { migrateDatabase } from '../../../app/simulation/postgres/backends/migrations.ts'
 import type { DatabaseActorOptions } from '../../../app/simulation/postgres/backends/options.ts'
@@ -43,6 +45,18 @@ const defaultOptions: TestDatabaseOptions = {
 export const getOutcome = ({ result, error }: DatabaseJob): unknown =>
   error === null ? result?.rows : `${error.code} ${error.message}`
 
+/** Returns all of the work that a job has cost. */
+export const getWorkUs = ({ costUs, elapsedWorkUs = 0 }: DatabaseJob): number =>
+  costUs + elapsedWorkUs
+
+/** Makes every commit of a test file take exactly its mean time. */
+export function useMeanCommitTimes(): void {
+  beforeEach(() => {
+    const draw = vi.spyOn(SeededRandom.prototype, 'float').mockReturnValue(8 ** (-1 / 7))
+    return () => draw.mockRestore()
+  })
+}
+
 /** Formats microseconds as milliseconds. */
 const formatMs = (us: number): string => (us / 1000).toFixed(1)
 
@@ -75,7 +89,12 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
   /** Applies the migrations, takes the snapshot from which runs start, and starts a run. */
   prepare(scripts: Record<string, string>): InitialDatabaseState {
     const migrations = Object.entries(scripts).map(([service, sql]) => ({ service, sql, line: 1 }))
-    const state = migrateDatabase(this.#database.port, this.#options, migrations, () => {})
+    const state = migrateDatabase(
+      this.#database.port,
+      { ...this.#options, name: 'order' },
+      migrations,
+      () => {},
+    )
     if ('fields' in state) throw new Error(state.fields.message)
     this.#database.snapshot()
     this.restart(state)
@@ -173,7 +192,7 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     const outcome = job.error === null ? `${job.result!.rowCount}` : job.error.code
     const { instance } = job.session
     this.executions.push(
-      `${formatMs(this.#nowUs)} ${instance}: ${label} → ${outcome} (${formatMs(job.costUs)})`,
+      `${formatMs(this.#nowUs)} ${instance}: ${label} → ${outcome} (${formatMs(getWorkUs(job))})`,
     )
   }
 
@@ -195,10 +214,6 @@ export class TestDatabaseScheduler implements DatabaseActorHost<TestDatabaseJob>
     if (job.isAnswered) throw new Error('a job was completed twice')
     job.isAnswered = true
     job.answeredMs = this.#nowUs / 1000
-  }
-
-  mayHoldCommit(): boolean {
-    return this.commitHoldUs > 0
   }
 
   holdCommit(): number {

@@ -6,7 +6,7 @@ import { internalPgNoticeCodes } from '../../../app/simulation/postgres/sql/boot
 import { pgMessageTypes } from '../../../app/simulation/postgres/wire/message-writer.ts'
 
 /** The values of PostgreSQL's `XactEvent` and `SubXactEvent`. */
-const transactionEvents = { commit: 0, abort: 2 } as const
+export const transactionEvents = { commit: 0, abort: 2 } as const
 const subtransactionEvents = { start: 0, commit: 1, abort: 2 } as const
 /** A notice of a trigger begins with its severity, twice, and its code. */
 const fieldsBeforeCode = 'SINFO\0VINFO\0C'

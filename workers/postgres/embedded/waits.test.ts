@@ -4,7 +4,13 @@ import type { InitialDatabaseState } from '../../../app/simulation/postgres/prep
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
-import { getOutcome, type TestDatabaseJob, TestDatabaseScheduler } from './test-scheduler.ts'
+import {
+  getOutcome,
+  getWorkUs,
+  type TestDatabaseJob,
+  TestDatabaseScheduler,
+  useMeanCommitTimes,
+} from './test-scheduler.ts'
 
 let database: EmbeddedDatabase
 let scheduler: TestDatabaseScheduler
@@ -13,6 +19,7 @@ let holder: DbSession
 let waiter: DbSession
 let observer: DbSession
 
+useMeanCommitTimes()
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { history: true })
@@ -69,16 +76,16 @@ describe('capacity', () => {
     const { waiting } = startWait()
     const other = scheduler.send(10, observer, add(1, 2))
     scheduler.run()
-    expect(other.answeredMs).toBe(11.002)
-    expect([getOutcome(waiting), waiting.costUs]).toEqual([[{ n: 11 }], 1_002])
-    expect(waiting.answeredMs).toBe(102.002)
+    expect(other.answeredMs).toBe(11.003)
+    expect([getOutcome(waiting), getWorkUs(waiting)]).toEqual([[{ n: 11 }], 1_002])
+    expect(waiting.answeredMs).toBe(102.003)
   })
 
   test('is not used by a statement that sleeps', () => {
     const asleep = [0, 0].map(() => scheduler.send(0, waiter, 'select pg_sleep(1)'))
     const other = scheduler.send(10, observer, add(1))
     scheduler.run()
-    expect(other.answeredMs).toBe(11.002)
+    expect(other.answeredMs).toBe(11.003)
     expect(asleep.map(({ answeredMs }) => Math.floor(answeredMs))).toEqual([1_000, 1_000])
   })
 
@@ -98,12 +105,12 @@ describe('capacity', () => {
     expect([...slept, other].map(({ answeredMs }) => answeredMs)).toEqual([135.2, 145.4, 145.602])
   })
 
-  test('is used by the work of a commit that was held', () => {
+  test('is not needed to finish a commit that was held', () => {
     scheduler.commitHoldUs = 5_000
     const held = [1, 2].map((id) => scheduler.send(0, holder, add(1, id)))
     scheduler.send(1, observer, longRead)
     scheduler.run()
-    expect(held.map(({ answeredMs }) => answeredMs)).toEqual([12.202, 13.204])
+    expect(held.map(({ answeredMs }) => answeredMs)).toEqual([6.003, 6.205])
   })
 
   test('becomes free if a crash interrupts the work that follows a sleep', () => {
@@ -226,7 +233,7 @@ describe('the end of a backend', () => {
     const { waiting } = startWait()
     scheduler.crash(10, holder)
     scheduler.run()
-    expect([getOutcome(waiting), waiting.executedMs]).toEqual([[{ n: 10 }], 10.2])
+    expect([getOutcome(waiting), waiting.executedMs]).toEqual([[{ n: 10 }], 11.202])
     expect(countBackends()).toBe(1)
   })
 
@@ -273,7 +280,7 @@ describe('while statements wait', () => {
 
   test('a crash does not commit a statement whose lock has just been granted', () => {
     const { waiting } = startWait(10)
-    scheduler.run(10.5)
+    scheduler.run(11.1)
     scheduler.actor.crash()
     scheduler.run()
     expect([waiting.isAnswered, readCounter()]).toEqual([false, [{ n: 1 }]])

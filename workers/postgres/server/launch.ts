@@ -33,12 +33,11 @@ const abandonedAfterMs = 3_600_000
 /** The startup timeout, which allows for a busy machine. */
 const startupTimeoutMs = 60_000
 
-/** Everything that depends on the machine's clock is disabled or fires immediately. */
+/** Apart from autovacuum, what depends on the machine's clock is disabled or fires immediately. */
 const getSettings = (major: number): Readonly<Record<string, string | number>> => ({
   fsync: 'off',
   synchronous_commit: 'off',
   full_page_writes: 'off',
-  autovacuum: 'off',
   jit: 'off',
   max_parallel_workers_per_gather: 0,
   max_parallel_maintenance_workers: 0,

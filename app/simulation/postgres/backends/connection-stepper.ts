@@ -1,6 +1,6 @@
 /**
  * Decides which connection runs next. The database does the modeled work of one statement at a
- * time. A statement that waits for a lock, sleeps, or has its commit held uses none of that time.
+ * time. Others run while a statement waits for a lock, sleeps, or commits.
  */
 
 import { toDatabaseClockUs } from '../../../model/protocol/run-epoch.ts'
@@ -16,7 +16,9 @@ import { FifoQueue } from '../statement-queue.ts'
 import type { OwnerConnection } from '../tables/owner-connection.ts'
 import type { PostgresCluster, WaitingReply } from '../wire/cluster-interface.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { CommitTimes } from './commit-times.ts'
 import { TableNames, toLockWait } from './lock-waits.ts'
+import type { DatabaseActorOptions } from './options.ts'
 import type { PooledConnection } from './pooled-connection.ts'
 
 /** Work that occupies the database until it calls `done`. */
@@ -41,23 +43,34 @@ export class ConnectionStepper<J extends DatabaseJob> {
   readonly #listener: StepperListener<J>
   readonly #random: SeededRandom
   readonly #queue = new FifoQueue<PooledConnection<J> | ExclusiveWork>()
-  /** Jobs that a timer has completed, and whose modeled work waits until the database is free. */
-  readonly #uncharged = new Set<J>()
+  readonly #commitUs: number
+  readonly #commitTimes: CommitTimes
+  /** Executed jobs whose modeled work waits until the database is free, with what starts it. */
+  readonly #uncharged = new Map<J, () => void>()
   /** What occupies the database, or null if it is free. */
   #running: J | ExclusiveWork | null = null
+  /** The time up to which the database has worked, or its idle time has been recorded. */
+  #idleSinceUs = 0
   #isDispatching = false
 
   constructor(
     owner: OwnerConnection,
     host: DatabaseActorHost<J>,
     listener: StepperListener<J>,
-    seed: number,
+    { seed, costs }: DatabaseActorOptions,
   ) {
     this.#tableNames = new TableNames(owner)
     this.#cluster = owner.port
     this.#host = host
     this.#listener = listener
     this.#random = new SeededRandom(seed, randomStreamIds.database)
+    this.#commitUs = costs.commitUs
+    this.#commitTimes = new CommitTimes(costs.commitUs, seed)
+  }
+
+  /** The job whose work occupies the database, if any. */
+  get runningJob(): J | null {
+    return typeof this.#running === 'function' ? null : this.#running
   }
 
   /** Executes a job when the database is free. The host is notified when it completes. */
@@ -84,17 +97,39 @@ export class ConnectionStepper<J extends DatabaseJob> {
   /** Frees the database if this job occupies it. Call {@link dispatch} afterward. */
   release(job: J): void {
     this.#uncharged.delete(job)
-    if (this.#running === job) this.#running = null
+    if (this.#running === job) this.#free()
+  }
+
+  #free(): void {
+    this.#running = null
+    this.#idleSinceUs = this.#host.nowUs()
   }
 
   expireAt(atUs: number, job: J): void {
     this.#host.timers?.expireAfter(Math.max(0, atUs - this.#host.nowUs()), job)
   }
 
-  /** Continues a wait or a held commit whose timer has expired, even if the database is busy. */
+  /** Continues a wait or a commit whose timer has expired, even if the database is busy. */
   wake(connection: PooledConnection<J>): void {
     this.#advance(connection, true)
     this.dispatch()
+  }
+
+  /** Handles a timer of a connection whose commit has not finished. */
+  continueCommit(connection: PooledConnection<J>): void {
+    const nowUs = this.#host.nowUs()
+    if (connection.releaseUs <= nowUs) this.release(connection.job!)
+    if (connection.wakeUs <= nowUs) this.#advance(connection, true)
+    this.dispatch()
+  }
+
+  /** Call this before a crash. As on a server, a commit that has begun may or may not survive. */
+  settleCommits(): void {
+    for (const connection of this.connections) {
+      if (connection.phase !== 'committing' || connection.commitStartUs > this.#host.nowUs())
+        continue
+      if (this.#commitTimes.survivesCrash()) this.#advance(connection, true)
+    }
   }
 
   /** Fails a job that is queued or waiting. */
@@ -112,11 +147,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
     const { backend } = connection
     this.connections.delete(connection)
     this.#byProcessId.delete(backend.processId)
-    if (backend.endError !== null || backend.processId === 0) return
-    this.#attempt(() => {
-      this.#cluster.signal(backend.processId, 'terminate')
-      backend.handleSignals()
-    })
+    this.#attempt(() => backend.close())
   }
 
   /** Terminates every backend, and fails each started job with the error. */
@@ -127,7 +158,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
     )
     this.#queue.replace([])
     this.#uncharged.clear()
-    this.#running = null
+    this.#free()
     this.connections.clear()
     this.#byProcessId.clear()
     for (const { backend } of connections) backend.endError = error
@@ -144,11 +175,14 @@ export class ConnectionStepper<J extends DatabaseJob> {
     this.#isDispatching = true
     try {
       while (this.#running === null) {
+        this.#commitTimes.recordIdleTime(this.#host.nowUs() - this.#idleSinceUs)
+        this.#idleSinceUs = this.#host.nowUs()
         const [uncharged] = this.#uncharged
         if (uncharged !== undefined) {
-          this.#uncharged.delete(uncharged)
-          this.#running = uncharged
-          this.#host.finishAfter(uncharged.costUs, uncharged)
+          const [job, startWork] = uncharged
+          this.#uncharged.delete(job)
+          this.#running = job
+          startWork()
           return
         }
         const next = this.#chooseWoken() ?? this.#takeQueued()
@@ -168,7 +202,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
     this.#running = work
     work(() => {
       if (this.#running !== work) return
-      this.#running = null
+      this.#free()
       this.dispatch()
     })
   }
@@ -190,8 +224,7 @@ export class ConnectionStepper<J extends DatabaseJob> {
   }
 
   #takeQueued(): PooledConnection<J> | ExclusiveWork | undefined {
-    const holder =
-      this.isSerial && [...this.connections].find(({ backend }) => backend.transaction !== null)
+    const holder = this.isSerial && [...this.connections].find(({ backend }) => !backend.isIdle)
     if (!holder) return this.#queue.shift()
     // A session can hold an advisory lock outside a transaction, and must be able to release it.
     const awaited = holder.lockWait?.holders.map(({ session }) => session) ?? []
@@ -221,18 +254,37 @@ export class ConnectionStepper<J extends DatabaseJob> {
       this.#complete(connection, [], isOutOfTurn)
     } else if (step.done) this.#complete(connection, step.value, isOutOfTurn)
     else if (step.value.state === 'waiting') this.#startWait(connection, step.value)
-    else this.#pause(connection, 'held', this.#host.nowUs() + step.value.forUs)
+    else this.#queueCommit(connection, step.value.holdUs)
   }
 
-  #pause(connection: PooledConnection<J>, phase: 'waiting' | 'held', wakeUs: number): void {
-    connection.phase = phase
-    connection.wakeUs = wakeUs
-    if (Number.isFinite(wakeUs)) this.expireAt(wakeUs, connection.job!)
+  #queueCommit(connection: PooledConnection<J>, holdUs: number): void {
+    connection.phase = 'committing'
+    connection.lockWait = null
+    connection.releaseUs = Number.POSITIVE_INFINITY
+    connection.commitStartUs = Number.POSITIVE_INFINITY
+    connection.wakeUs = Number.POSITIVE_INFINITY
+    this.#uncharged.set(connection.job!, () => this.#startCommit(connection, holdUs))
+  }
+
+  /** The work of the job occupies the database first. Its commit then lets others run. */
+  #startCommit(connection: PooledConnection<J>, holdUs: number): void {
+    const job = connection.job!
+    const slowdownFactor = this.#host.timers!.getSlowdownFactor(job)
+    const { workUs, durationUs } = this.#commitTimes.next(slowdownFactor)
+    connection.releaseUs = this.#host.nowUs() + Math.round(job.costUs * slowdownFactor + workUs)
+    connection.commitStartUs = connection.releaseUs + holdUs
+    connection.wakeUs = connection.commitStartUs + durationUs
+    job.elapsedWorkUs = Math.round((job.costUs + this.#commitUs) * slowdownFactor)
+    job.costUs = 0
+    this.expireAt(connection.releaseUs, job)
+    this.expireAt(connection.wakeUs, job)
   }
 
   #startWait(connection: PooledConnection<J>, { cause, wakeUs }: WaitingReply): void {
     const earlier = connection.lockWait
-    this.#pause(connection, 'waiting', wakeUs - toDatabaseClockUs(0))
+    connection.phase = 'waiting'
+    connection.wakeUs = wakeUs - toDatabaseClockUs(0)
+    if (Number.isFinite(wakeUs)) this.expireAt(connection.wakeUs, connection.job!)
     const wait = cause === 'lock' ? this.findLockWait(connection) : null
     connection.lockWait = wait && { ...wait, sinceUs: earlier?.sinceUs ?? this.#host.nowUs() }
     // A backend also wakes to look for a deadlock, and then continues the same wait.
@@ -272,9 +324,12 @@ export class ConnectionStepper<J extends DatabaseJob> {
     this.#listener.onExecuted(job)
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
+    const finish = (): void => this.#host.finishAfter(job.costUs, job)
+    // A crash can fall between a commit and its response.
+    if (job.elapsedWorkUs !== undefined && job.costUs === 0) this.#host.finishAfter(1, job)
     // An error, such as a timeout, is reported on time even if the database is busy.
-    if (isOutOfTurn && job.error === null) this.#uncharged.add(job)
-    else this.#host.finishAfter(job.costUs, job)
+    else if (isOutOfTurn && job.error === null) this.#uncharged.set(job, finish)
+    else finish()
   }
 
   /** Runs an operation at the current time. Returns undefined if the database has terminated. */

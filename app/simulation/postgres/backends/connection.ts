@@ -20,6 +20,7 @@ import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import { ConnectionTimeouts } from '../timeouts.ts'
 import type {
   BackendReply,
+  CommitStop,
   CompletedReply,
   LoginSettings,
   PostgresCluster,
@@ -43,14 +44,15 @@ import {
 } from '../wire/response-parser.ts'
 import { RelationWorkMeter } from './relation-work.ts'
 
-/** A fault keeps a transaction open for this time before it commits. */
-export interface CommitHold {
-  readonly state: 'held'
-  readonly forUs: number
+/** A write is ready to commit. The work continues when the commit has finished. */
+export interface CommitPause {
+  readonly state: 'committing'
+  /** How long a fault keeps the transaction open before the commit begins. */
+  readonly holdUs: number
 }
 
 /** Work that yields whenever it must pause. Other connections run until it is continued. */
-export type PausableWork<T> = Generator<WaitingReply | CommitHold, T, void>
+export type PausableWork<T> = Generator<WaitingReply | CommitPause, T, void>
 
 /** How much of an unfinished response has been read. */
 interface EarlyProgress {
@@ -79,6 +81,8 @@ export class BackendConnection {
   readonly preparedNames = new Set<string>()
   /** What the backend reported about the last statement or script of its client. */
   statementReply: CompletedReply | null = null
+  /** Whether a statement outside a transaction block awaits {@link endStatement}. */
+  isCommitPending = false
   /** The rows that a request has committed before it waited or exited. The reader empties it. */
   earlyChanges: readonly RowChangeNotice[] = []
   readonly #cluster: PostgresCluster
@@ -96,13 +100,24 @@ export class BackendConnection {
 
   /** Whether no transaction is open. */
   get isIdle(): boolean {
-    return this.response.status === PgTransactionStatus.idle
+    return !this.#isInBlock && !this.isCommitPending
+  }
+
+  get #isInBlock(): boolean {
+    return this.response.status !== PgTransactionStatus.idle
   }
 
   *logIn(user: string, settings: LoginSettings): PausableWork<void> {
     const reply = this.#cluster.connect(user, settings)
     this.processId = reply.processId
     yield* this.#receive(reply)
+  }
+
+  /** Ends the backend, which releases its locks. */
+  close(): void {
+    if (this.endError !== null || this.processId === 0) return
+    this.#cluster.signal(this.processId, 'terminate')
+    this.handleSignals()
   }
 
   /** Lets an idle backend handle its signals. It can receive notifications or exit. */
@@ -125,6 +140,7 @@ export class BackendConnection {
     params: EncodedSqlParams,
     driver: DriverResult | null = null,
     { name = '', extended }: DriverOptions = {},
+    stop?: CommitStop,
   ): PausableWork<SqlStatementInfo | null> {
     const { response } = this
     const statement = classifyStatement(sql)
@@ -140,7 +156,7 @@ export class BackendConnection {
     const types = needsTypes ? yield* this.describe(sql) : []
     if (needsTypes && response.error !== null) return statement
     if (extended !== undefined)
-      this.statementReply = yield* this.sendExtended(sql, params, extended, driver!)
+      this.statementReply = yield* this.sendExtended(sql, params, extended, driver!, stop)
     else {
       const wire = this.#wire
       // A simple query replaces the unnamed portal of an outside client.
@@ -150,7 +166,7 @@ export class BackendConnection {
       wire.describePortal()
       wire.execute()
       wire.sync()
-      this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver))
+      this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver), stop)
       if (name !== '' && response.hasParsed) this.preparedNames.add(name)
       response.error = explainSqlParameterCountMismatch(response.error, params.length)
     }
@@ -171,6 +187,7 @@ export class BackendConnection {
     params: EncodedSqlParams,
     query: ExtendedQuery,
     driver: DriverResult,
+    stop?: CommitStop,
   ): PausableWork<CompletedReply | null> {
     const { response } = this
     if (query.columnTypes !== undefined) {
@@ -185,7 +202,7 @@ export class BackendConnection {
     }
     const description = createEmptyPgDescription(driver)
     writeExtendedQuery(this.#wire, sql, params, query)
-    const reply = yield* this.#exchange(description)
+    const reply = yield* this.#exchange(description, stop)
     if (query.params === undefined) driver.parameterTypes = description.types
     if (response.error !== null && reply !== null) response.error = hidePortalAlias(response.error)
     return reply
@@ -202,10 +219,20 @@ export class BackendConnection {
     response.rowChanges = response.rowChanges.concat(copies)
   }
 
-  /** Begins or ends a transaction. */
-  *control(sql: string): PausableWork<void> {
-    this.#wire.query(sql)
-    yield* this.#exchange()
+  /** Sends a simple query, such as one that begins or ends a transaction. */
+  *control(sql: string): PausableWork<CompletedReply | null> {
+    // The end of a simple query would commit the pending statement, unless it is in a block.
+    this.#wire.query(this.isCommitPending && !this.#isInBlock ? `begin; ${sql}` : sql)
+    return yield* this.#exchange()
+  }
+
+  /** Ends the transaction of a statement that has stopped before its commit. */
+  *endStatement(command: 'commit' | 'rollback'): PausableWork<CompletedReply | null> {
+    this.isCommitPending = false
+    if (this.#isInBlock) return yield* this.control(command)
+    if (command === 'rollback') return yield* this.control('begin; rollback')
+    this.#wire.sync()
+    return yield* this.#exchange()
   }
 
   /** Runs a command that accompanies a statement of a `pg` client, and returns its error. */
@@ -227,12 +254,13 @@ export class BackendConnection {
   /** Executes a multi-statement script, such as a migration, as one transaction. */
   *script(sql: string): PausableWork<void> {
     const rejection = getUnsupportedScriptError(sql, tokenizeSqlStatements(sql))
+    this.statementReply = null
     if (rejection !== null) {
       this.response.setError(rejection)
       return
     }
     if (mentionsVacuum(sql)) yield* this.queryInternal(flushWalSql)
-    yield* this.control(sql)
+    this.statementReply = yield* this.control(sql)
     // A dump starts by clearing the search path, which must not affect later statements.
     if (this.response.error === null && this.isIdle)
       yield* this.queryInternal(`reset search_path; ${installRowHistoryTriggersSql}`)
@@ -268,11 +296,14 @@ export class BackendConnection {
     return internalRows
   }
 
-  *#exchange(description = createEmptyPgDescription()): PausableWork<CompletedReply | null> {
+  *#exchange(
+    description = createEmptyPgDescription(),
+    stop?: CommitStop,
+  ): PausableWork<CompletedReply | null> {
     const length = this.#wire.take()
     const reply: BackendReply =
       this.endError === null
-        ? this.#cluster.send(this.processId, length)
+        ? this.#cluster.send(this.processId, length, stop)
         : { state: 'ended', processId: this.processId, length: 0 }
     return yield* this.#receive(reply, description)
   }
@@ -295,6 +326,7 @@ export class BackendConnection {
     if (early.changes > 0) response.rowChanges = response.rowChanges.slice(early.changes)
     this.#dropUnchangedSettings()
     if (reply.state === 'ready') {
+      this.isCommitPending ||= reply.isCommitPending
       this.timeouts.valuesMs = reply.timeouts
       this.relationWork.add(reply.relations, this.isIdle)
       return reply
@@ -303,6 +335,7 @@ export class BackendConnection {
     this.endError ??= response.error ?? this.#evictionError
     response.setError(this.endError)
     response.status = PgTransactionStatus.idle
+    this.isCommitPending = false
     return null
   }
 

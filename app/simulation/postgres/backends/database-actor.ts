@@ -28,6 +28,7 @@ import {
 } from '../tables/read-tables.ts'
 import { truncateUnloggedTables } from '../tables/unlogged-tables.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { AutovacuumLauncher } from './autovacuum.ts'
 import { BackendConnection } from './connection.ts'
 import type { InstanceConnectionPool } from './connection-pool.ts'
 import { ConnectionStepper, type ExclusiveWork } from './connection-stepper.ts'
@@ -68,7 +69,7 @@ export class DatabaseActor<J extends DatabaseJob> {
       onExecuted: (job: J) => this.#warnings.recordExecuted(job),
       onSignaled: (connection: PooledConnection<J>) => this.#handleSignals(connection),
     }
-    this.#stepper = new ConnectionStepper(this.owner, host, listener, options.seed)
+    this.#stepper = new ConnectionStepper(this.owner, host, listener, options)
     this.#context = this.#createContext()
     this.#createChangeLog()?.start(state.tables)
   }
@@ -79,11 +80,12 @@ export class DatabaseActor<J extends DatabaseJob> {
     const hasPageCosts = Boolean(costs.pageUs || costs.examinedRowUs)
     return {
       applied: new Set(state.applied),
+      databaseName: state.name,
+      autovacuum: new AutovacuumLauncher(this.owner, state.name),
       pageCosts: hasPageCosts ? new PageCosts(port, costs, describesRelations) : null,
       nowUs: () => host.nowUs(),
       getWaitedUs: () => port.waitedUs,
       getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
-      mayHoldCommit: (job) => host.mayHoldCommit?.(job as J) ?? false,
       holdCommit: (job) => host.holdCommit?.(job as J) ?? 0,
       ...options,
     }
@@ -159,7 +161,8 @@ export class DatabaseActor<J extends DatabaseJob> {
     if (connection?.latestJob !== job) return
     const { phase, wakeUs, deadline } = connection
     const nowUs = this.#host.nowUs()
-    if (phase === 'waiting' || phase === 'held') {
+    if (phase === 'committing') this.#stepper.continueCommit(connection)
+    else if (phase === 'waiting') {
       if (wakeUs <= nowUs) this.#stepper.wake(connection)
     } else if (deadline !== null && deadline.atUs <= nowUs) {
       if (phase === 'queued') this.#stepper.cancel(connection, deadline.error)
@@ -171,13 +174,14 @@ export class DatabaseActor<J extends DatabaseJob> {
   cancelWait(job: J, error: DatabaseErrorFields): boolean {
     const connection = this.#findOpenConnection(job)
     if (connection?.job !== job || connection.phase === 'working') return false
-    // A commit that a fault holds is not canceled.
-    if (connection.phase !== 'held') this.#stepper.cancel(connection, error)
+    // As on a server, it is too late to cancel a statement that commits.
+    if (connection.phase !== 'committing') this.#stepper.cancel(connection, error)
     return true
   }
 
   /** Ends every connection, and rolls back the open transactions. No job gets a response. */
   crash(): void {
+    this.#stepper.settleCommits()
     const connections = [...this.#stepper.connections]
     const error = createStatementCrashError()
     this.#stepper.crash(error)
@@ -245,7 +249,7 @@ export class DatabaseActor<J extends DatabaseJob> {
     if (connection?.job === job && connection.lockWait !== null)
       return describeLockWait(this.#stepper.findLockWait(connection) ?? connection.lockWait)
     if (connection?.job === job && connection.phase === 'queued') {
-      const working = [...this.#stepper.connections].find(({ phase }) => phase === 'working')?.job
+      const working = this.#stepper.runningJob
       return working
         ? `waits for the statement at ${working.session.describeLine(working.line)}`
         : null

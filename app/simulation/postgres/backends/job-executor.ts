@@ -3,7 +3,7 @@ import { defaultMaxConnections } from '../connection-slots.ts'
 import { type DriverOptions, markParseError, screenDriverStatement } from '../driver-options.ts'
 import {
   type CommittedRowChange,
-  chargeCommit,
+  chargeCommits,
   type DatabaseJob,
   type DbTransaction,
   getBeginSql,
@@ -13,18 +13,20 @@ import { classifyStatement, type SqlStatementInfo } from '../sql/classify-statem
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { transactionMisuseErrors } from '../sql/rejected-statements.ts'
 import { getServiceLogin } from '../sql/roles.ts'
-import { buildTableCopySql } from '../sql/table-copies.ts'
 import { getBaseCostUs, getWriteCostUs } from '../statement-costs.ts'
 import type { RowChangeLog } from '../tables/change-log.ts'
+import { failJobAtDeadline, type SqlTimeoutDeadline, wouldMissDeadline } from '../timeouts.ts'
 import {
-  canRunInTransactionBlock,
-  failJobAtDeadline,
-  needsAutocommit,
-  type SqlTimeoutDeadline,
-  wouldMissDeadline,
-} from '../timeouts.ts'
-import { maxConnectionsSetting } from '../wire/cluster-interface.ts'
-import { createDriverResult, type DatabaseErrorFields } from '../wire/response-parser.ts'
+  type CommitStop,
+  type CompletedReply,
+  maxConnectionsSetting,
+} from '../wire/cluster-interface.ts'
+import {
+  createDriverResult,
+  type DatabaseErrorFields,
+  PgTransactionStatus,
+} from '../wire/response-parser.ts'
+import type { AutovacuumLauncher } from './autovacuum.ts'
 import type { BackendConnection, PausableWork } from './connection.ts'
 import type { DatabaseActorOptions } from './options.ts'
 import { chargeLargeScans, type PageCosts } from './page-costs.ts'
@@ -35,11 +37,13 @@ export interface JobContext extends DatabaseActorOptions {
   readonly applied: Set<string>
   /** Null unless the lab sets a cost for page accesses or examined rows. */
   readonly pageCosts: PageCosts | null
+  readonly autovacuum: AutovacuumLauncher
+  /** The name of the database in its catalog. */
+  readonly databaseName: string
   nowUs(): number
   /** The time that the running statement has spent in a loop that reads the clock. */
   getWaitedUs(): number
   getSlowdownFactor(job: DatabaseJob): number
-  mayHoldCommit(job: DatabaseJob): boolean
   holdCommit(job: DatabaseJob): number
 }
 
@@ -47,15 +51,12 @@ export const getMigrationKey = (service: string, sql: string): string => `${serv
 
 /** The key of the advisory lock under which a service's migrations run one at a time. */
 const migrationLockKey = "hashtext('orrery.migrate'), hashtext(session_user)"
-const writeTagPattern = /^(INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE)/
 
 /** Executes the jobs of one connection and computes their virtual cost. */
 export class JobExecutor {
   readonly #connection: BackendConnection
   readonly #history: RowChangeLog | null
   readonly #context: JobContext
-  /** Whether the last statement wrote. */
-  #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
   #deadline: SqlTimeoutDeadline | null = null
 
@@ -72,6 +73,7 @@ export class JobExecutor {
   *execute(job: DatabaseJob, startedUs: number): PausableWork<readonly CommittedRowChange[]> {
     const [connection, context] = [this.#connection, this.#context]
     const { control, driverOptions } = job
+    context.autovacuum.runIfDue(context.nowUs())
     if (connection.processId === 0) {
       yield* this.#logIn(job)
       if (control === 'connect' || job.error !== null) return []
@@ -123,6 +125,7 @@ export class JobExecutor {
     yield* connection.logIn(getServiceLogin(job.session.service), [
       ...(job.driverOptions?.loginSettings ?? []),
       ...loginSettings,
+      ['database', this.#context.databaseName],
       buildRowHistoryLoginSetting(history),
       [maxConnectionsSetting, String(maxConnections)],
     ])
@@ -210,11 +213,8 @@ export class JobExecutor {
     switch (job.control) {
       case 'begin':
         return yield* this.#begin(job, job.transaction!)
-      case 'commit': {
-        const transaction = this.#connection.transaction!
-        if (transaction.hasWritten) yield* this.#holdCommit(job)
-        return yield* this.#end(job, 'commit', transaction)
-      }
+      case 'commit':
+        return yield* this.#end(job, 'commit', this.#connection.transaction!)
       case 'rollback':
         return yield* this.#end(job, 'rollback', this.#connection.transaction!)
       case 'gone': {
@@ -231,10 +231,16 @@ export class JobExecutor {
     }
   }
 
-  /** Waits while a fault holds a commit. */
-  *#holdCommit(job: DatabaseJob): PausableWork<void> {
+  /** Waits for as long as the commit of a write takes. Its transaction stays open until then. */
+  *#awaitCommit(job: DatabaseJob): PausableWork<void> {
     const holdUs = this.#context.holdCommit(job)
-    if (holdUs > 0) yield { state: 'held', forUs: holdUs }
+    if (holdUs > 0 || this.#context.costs.commitUs > 0) yield { state: 'committing', holdUs }
+  }
+
+  /** NOTIFY gets its transaction ID only during the commit, so its job has not waited. */
+  #recordCommit(job: DatabaseJob, reply: CompletedReply | null, hasWaited: boolean): void {
+    if (hasWaited) job.hasCommitted = true
+    else chargeCommits(job, reply?.writeCommits ?? 0, this.#context.costs)
   }
 
   *#begin(
@@ -254,7 +260,10 @@ export class JobExecutor {
     transaction: DbTransaction,
   ): PausableWork<readonly CommittedRowChange[]> {
     const connection = this.#connection
-    yield* connection.control(command)
+    const isOpen = connection.response.status === PgTransactionStatus.open
+    const isWrite = command === 'commit' && isOpen && transaction.hasWritten
+    if (isWrite) yield* this.#awaitCommit(job)
+    const reply = yield* connection.control(command)
     this.#copyResponse(job)
     const { tag, rowChanges: rowNotices } = connection.response
     // Deferred triggers change rows during the commit.
@@ -262,7 +271,7 @@ export class JobExecutor {
     if (!connection.isIdle) yield* connection.control('rollback')
     this.#release(transaction)
     const isCommitted = command === 'commit' && job.error === null && tag === 'COMMIT'
-    if (isCommitted && transaction.hasWritten) chargeCommit(job, this.#context.costs)
+    if (isCommitted) this.#recordCommit(job, reply, isWrite)
     if (command === 'commit' && job.error === null && !isCommitted)
       fail(job, transactionMisuseErrors.rolledBack)
     return this.#history?.end(isCommitted) ?? []
@@ -279,7 +288,7 @@ export class JobExecutor {
     if (job.error === null && statement !== null) {
       this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
     }
-    transaction.hasWritten ||= this.#hasWritten
+    transaction.hasWritten ||= this.#connection.statementReply?.hasTransactionId === true
     if (!this.#connection.isIdle) return []
     // A procedure ended the transaction, or the backend exited.
     this.#release(transaction)
@@ -288,18 +297,37 @@ export class JobExecutor {
   }
 
   *#executeStandalone(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
-    // An altered table must stay locked until it has been copied.
-    const isCopied = this.#context.copiesAlteredTables && buildTableCopySql(job.sql) !== null
-    const mayBeUndone =
-      this.#deadline !== null || this.#context.storage?.isFull || this.#context.mayHoldCommit(job)
-    if ((mayBeUndone || isCopied) && canRunInTransactionBlock(classifyStatement(job.sql))) {
-      const changes = yield* this.#executeInBlock(job)
-      if (changes !== null) return changes
-    }
-    yield* this.#executeStatement(job)
+    const connection = this.#connection
+    // The duration of a statement is known only after it has run, so a timeout must undo it.
+    yield* this.#executeStatement(job, this.#deadline === null ? 'ifWritten' : 'always')
+    if (connection.isCommitPending) return yield* this.#commitStatement(job)
+    const commits = connection.statementReply?.writeCommits ?? 0
     const changes = yield* this.#endAutocommit(job, transactionMisuseErrors.begunAlone)
-    if (job.error === null && this.#hasWritten) chargeCommit(job, this.#context.costs)
+    if (commits === 0) yield* this.#enforceDeadline(job)
+    else if (job.error === null) chargeCommits(job, commits, this.#context.costs)
     return changes
+  }
+
+  /** Ends a statement that has stopped before its commit. */
+  *#commitStatement(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
+    const connection = this.#connection
+    const { response } = connection
+    const hasTransactionId = connection.statementReply!.hasTransactionId
+    this.#history?.add(response.rowChanges)
+    this.#enforceStorageLimit(job)
+    yield* this.#chargePages(job)
+    // A timeout or a conflict can have interrupted one of Orrery's own statements.
+    if (job.error === null && response.error !== null) fail(job, response.error)
+    yield* this.#enforceDeadline(job)
+    const isWrite = job.error === null && hasTransactionId
+    if (isWrite) yield* this.#awaitCommit(job)
+    const reply = yield* connection.endStatement(job.error === null ? 'commit' : 'rollback')
+    // Deferred triggers change rows during the commit.
+    this.#history?.add(response.rowChanges)
+    if (response.error !== null) this.#copyResponse(job)
+    else job.session.asynchronousMessages?.push(...response.asynchronousMessages)
+    if (job.error === null) this.#recordCommit(job, reply, isWrite)
+    return this.#history?.end(job.error === null) ?? []
   }
 
   /**
@@ -317,29 +345,6 @@ export class JobExecutor {
       fail(job, error)
     }
     return this.#history?.end(isIdle) ?? []
-  }
-
-  /** Runs a statement so that it can be rolled back. Returns null if PostgreSQL forbids that. */
-  *#executeInBlock(job: DatabaseJob): PausableWork<readonly CommittedRowChange[] | null> {
-    const connection = this.#connection
-    const { response } = connection
-    const { costs } = this.#context
-    yield* connection.control('begin')
-    yield* this.#executeStatement(job)
-    if (needsAutocommit(job.error)) {
-      yield* connection.control('rollback')
-      job.costUs = costs.statementUs
-      return null
-    }
-    this.#history?.add(response.rowChanges)
-    this.#enforceStorageLimit(job)
-    yield* this.#enforceDeadline(job)
-    if (job.error === null && this.#hasWritten) yield* this.#holdCommit(job)
-    yield* connection.control(job.error === null ? 'commit' : 'rollback')
-    this.#history?.add(response.rowChanges)
-    if (response.error !== null) fail(job, response.error)
-    if (job.error === null && this.#hasWritten) chargeCommit(job, costs)
-    return this.#history?.end(job.error === null) ?? []
   }
 
   *#migrate(job: DatabaseJob): PausableWork<readonly CommittedRowChange[]> {
@@ -360,30 +365,34 @@ export class JobExecutor {
   }
 
   *#applyMigration(job: DatabaseJob, key: string): PausableWork<readonly CommittedRowChange[]> {
-    const { applied, costs } = this.#context
+    const { applied, autovacuum, costs } = this.#context
     yield* this.#connection.script(job.sql)
+    const commits = this.#connection.statementReply?.writeCommits ?? 0
     if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
     this.#copyResponse(job)
     const changes = yield* this.#endAutocommit(job, transactionMisuseErrors.leftOpen)
     if (job.error === null) applied.add(key)
-    chargeCommit(job, costs)
+    chargeCommits(job, commits, costs)
+    autovacuum.wake()
     return changes
   }
 
-  *#executeStatement(job: DatabaseJob): PausableWork<SqlStatementInfo | null> {
+  *#executeStatement(job: DatabaseJob, stop?: CommitStop): PausableWork<SqlStatementInfo | null> {
     const driver = createDriverResult(job.session)
     const { sql, params, driverOptions } = job
-    const statement = yield* this.#connection.execute(sql, params ?? [], driver, driverOptions)
+    const statement = yield* this.#connection.execute(
+      sql,
+      params ?? [],
+      driver,
+      driverOptions,
+      stop,
+    )
     if (this.#context.copiesAlteredTables) yield* this.#connection.copyAlteredTables(job.sql)
     this.#copyResponse(job)
     if (driver !== null && job.result !== null) job.result.driver = driver
-    const { response, statementReply } = this.#connection
+    const { statementReply } = this.#connection
     const nestedStatements = Math.max(0, (statementReply?.tableStatements ?? 0) - 1)
     job.costUs += nestedStatements * (this.#context.costs.nestedStatementUs ?? 0)
-    this.#hasWritten =
-      statement?.kind === 'schema' ||
-      writeTagPattern.test(response.tag) ||
-      statementReply?.hasWritten === true
     return statement
   }
 

@@ -8,10 +8,10 @@ import type { JobExecutor } from './job-executor.ts'
  * - `idle`: the connection has no job.
  * - `queued`: its job waits until the database is free, either to begin or to continue.
  * - `waiting`: PostgreSQL waits, usually for a lock.
- * - `held`: a fault holds its commit.
+ * - `committing`: its job has written, and the commit has not finished.
  * - `working`: its job has been executed, and the virtual cost has not yet elapsed.
  */
-export type ConnectionPhase = 'idle' | 'queued' | 'waiting' | 'held' | 'working'
+export type ConnectionPhase = 'idle' | 'queued' | 'waiting' | 'committing' | 'working'
 
 /** A connection of a session, with its current job and the statements that follow it. */
 export class PooledConnection<J extends DatabaseJob> {
@@ -27,8 +27,12 @@ export class PooledConnection<J extends DatabaseJob> {
   latestJob: J
   /** The remaining steps of a job that has begun and has not been completely executed. */
   work: PausableWork<readonly CommittedRowChange[]> | null = null
-  /** When its wait or its held commit continues, even if nothing wakes it. */
+  /** When its wait continues even if nothing wakes it, or when its commit finishes. */
   wakeUs = Number.POSITIVE_INFINITY
+  /** When the work that precedes its commit stops occupying the database. */
+  releaseUs = Number.POSITIVE_INFINITY
+  /** When its commit begins, which is later than {@link releaseUs} if a fault holds it. */
+  commitStartUs = Number.POSITIVE_INFINITY
   /** The lock for which its job waits, and since when. */
   lockWait: (LockWait & { readonly sinceUs: number }) | null = null
   /** When its job times out before it has begun, or when the idle connection is closed. */

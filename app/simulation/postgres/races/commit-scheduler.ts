@@ -1,7 +1,6 @@
 import type { CommitHold, OverlapOptions } from '../../../model/sdk/orrery.d.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
-import { classifyStatement } from '../sql/classify-statement.ts'
 import { type ExecutedStatement, type FoundConflicts, findConflicts } from './find-conflicts.ts'
 import { TransactionOverlapDetector } from './overlap-detector.ts'
 import { getRowsId, listWrittenRowsIds, TableAccessAnalyzer } from './table-access.ts'
@@ -77,14 +76,6 @@ export class CommitScheduler {
 
   listConflicts(endUs: number): FoundConflicts {
     return findConflicts(this.#recorded, this.#analyzer, endUs)
-  }
-
-  /** Whether the commit of a statement outside a transaction may be held. */
-  mayHold({ sql, params }: DatabaseJob): boolean {
-    if (this.windowUs === 0 && this.#holds.length === 0) return false
-    if (/^(?:create|alter|drop)$/.test(classifyStatement(sql).command)) return false
-    const ids = listWrittenRowsIds(this.#analyzer.analyze(sql).writes, params)
-    return this.windowUs > 0 ? ids.length > 0 : this.#holds.some(({ id }) => ids.includes(id))
   }
 
   /** Counts a commit, and returns the time for which the fault's `holds` keep it open. */

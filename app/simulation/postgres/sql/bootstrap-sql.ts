@@ -2,6 +2,7 @@
  * The SQL installed in every database image: triggers that report each changed row. They report
  * through INFO messages, which do not modify the database.
  */
+import { currentDatabaseSql } from './database-names.ts'
 
 /** The SQLSTATE of each kind of INFO message. */
 export const internalPgNoticeCodes = {
@@ -115,7 +116,12 @@ begin
 ${buildTriggersSql()}end $$;`
 
 /** The SQL that the image builder runs once. */
-export const imageBootstrapSql = [recordSql, recordExistingSql, installSql].join('\n')
+export const imageBootstrapSql = [
+  recordSql,
+  recordExistingSql,
+  installSql,
+  currentDatabaseSql,
+].join('\n')
 
 /**
  * Installs only the row history, in a form that needs no superuser and grants no privileges. Each

@@ -38,6 +38,8 @@ export interface SqlResponse {
   readonly partialResult?: DriverResult | undefined
   /** The transaction status of ReadyForQuery. */
   readonly status: string
+  /** The ID of the connection's backend. */
+  readonly processId: number
   readonly asynchronousMessages: readonly AsynchronousMessage[]
 }
 
@@ -79,7 +81,12 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
   const emit: (message: SqlMessage) => void = context.emit
   const replica = findTableOwner(sim, to)
   const client = process?.instance ?? createOutsideClient(sim, lane, replica)
-  const parameters: Record<string, unknown> = { host: 'localhost', port: 5432, options }
+  const parameters: Record<string, unknown> = {
+    host: 'localhost',
+    port: 5432,
+    database: to,
+    options,
+  }
   const startup = new StartupSettings((name) => parameters[name])
   const listener: SessionListener = {
     onLost: ({ message, code }) => hangUp(message, code),
@@ -109,7 +116,8 @@ export function openSqlConnection(context: ConnectionContext): OutsideConnection
     const results = error === null ? tried : tried.slice(0, -1)
     const last = session.takeLastResult()
     const partialResult = error !== null && last && !results.includes(last) ? last : undefined
-    emit({ error, results, status: session.status, asynchronousMessages, partialResult })
+    const { status, processId } = session
+    emit({ error, results, status, processId, asynchronousMessages, partialResult })
     if (process === undefined) {
       if (session.status !== 'I' && !isWatching) watchTransaction()
     } else {

@@ -13,8 +13,10 @@ import {
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
 import type { DatabaseDriverPort, SessionListener } from '../../../postgres/pg-module-backend.ts'
 import type { DbSession, DbTransaction } from '../../../postgres/session-types.ts'
+import { connectedDatabaseSetting } from '../../../postgres/sql/database-names.ts'
 import { findNonDurableSqlProblem } from '../../../postgres/sql/non-durable-sql.ts'
 import { transactionMisuseErrors } from '../../../postgres/sql/rejected-statements.ts'
+import type { LoginSettings } from '../../../postgres/wire/cluster-interface.ts'
 import {
   type AsynchronousMessage,
   createPgError,
@@ -196,7 +198,10 @@ export class DriverSession {
       warnAboutLimit({ sim, instance, line: query.line }, message)
     if (target.error) return target.error
     this.#session.replica = target.replica
-    const { loginSettings } = this.#startup
+    const database = read('database')
+    const loginSettings: LoginSettings = database
+      ? [...this.#startup.loginSettings, [connectedDatabaseSetting, String(database)]]
+      : this.#startup.loginSettings
     this.#send('connect', '', query, (failure) => done(failure ?? error), { loginSettings })
     return null
   }
