@@ -157,7 +157,7 @@ export default lab({
         crash('replica#2').at(chance.integer(575, 595), { restartAfterMs: 300 }),
       ],
       variant: 'sticky',
-      seed: 7,
+      seed: 2,
     }),
     pause: scenario({
       title: 'Paused replica',

@@ -5,6 +5,7 @@ import {
   eventually,
   exercise,
   formatMs,
+  pause,
   type Run,
   slow,
   type Witness,
@@ -111,7 +112,13 @@ export default [
     variant: 'pattern',
     editable: ['gateway.ts'],
     trials: [
-      // The slow database makes the reads for simultaneous messages overlap.
+      // Three notifications arrive together after the pause, so their reads overlap.
+      {
+        scenario: 'slow-subscription',
+        faults: [pause('redis').from(1_190).until(1_260)],
+        seeds: 1,
+      },
+      // With a slow database, a message can commit while the read for an earlier one is running.
       {
         scenario: 'slow-subscription',
         faults: [slow('database/gateway', 20).from(1_000).until(1_500)],

@@ -305,7 +305,7 @@ export default {
       seconds: 4,
       setup: 20,
       faults: ['cache-outage', 'pause'],
-      stalenessProbes: [{ promise: 'disabled-links', write: 'disable' }],
+      stalenessProbes: [{ promise: 'disabled-links', write: 'disable', fillsOnAllInstances: true }],
       ending: 'restart',
       p99Ms: 1200,
       success: 0.995,

@@ -39,7 +39,10 @@ export async function append(
      on conflict do nothing`,
     [account, commandId, event.type, event.amount],
   )
-  return inserted.rowCount === 1
+  if (inserted.rowCount === 1) return true
+  if (await findEventOfCommand(account, commandId)) return false
+  // A concurrent append took that version, so try the next one.
+  return append(account, _expectedVersion, commandId, event)
 }
 
 export async function readEvents(account: string, afterVersion: number, lastVersion?: number) {
