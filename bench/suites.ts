@@ -329,9 +329,14 @@ export const suites: readonly Suite[] = [
         title: '100 transactions on three rows with 50 connections, on the command line',
         baseline: { id: 'locks-usual', name: 'four connections' },
       },
+    ],
+  },
+  {
+    name: 'waits',
+    rows: [
       {
         id: 'hot-row',
-        title: '100 transactions on one row with 10 connections',
+        title: '100 transactions on one row with 10 connections, on the command line',
         baseline: { id: 'separate-rows', name: 'separate rows' },
       },
       { id: 'many-waiters', title: '300 updates of one row with 75 connections' },

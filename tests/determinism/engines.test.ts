@@ -19,7 +19,7 @@ beforeAll(async () => {
   await bundle.close()
 })
 
-/** Returns an expression that resolves to the results as JSON. The probes need no host functions. */
+/** Returns an expression that resolves to the results as JSON. The probes use no host function. */
 function createProgram(isInRealm: boolean): string {
   const realm = `${readRepositoryFile('out/workers/realm.js')}\norreryRealm.installRealm({})`
   return `(async () => { 'use strict'\n${isInRealm ? realm : ''}\n${probes}

@@ -1,6 +1,7 @@
 /** Services observe PostgreSQL's behavior in real lab processes. */
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
@@ -130,9 +131,9 @@ describe('statements and sessions', () => {
     const { logs } = await run(
       `await db.query('do $$ begin set statement_timeout = 1; end $$')
       await db.query("select set_config('idle_session_timeout', '1', false)")
-      log(await value('select count(*)::int from generate_series(1, 300000)'))`,
+      log(await value("select length(md5(repeat('x', 5000000)))"))`,
     )
-    expect(logs).toEqual(['300000'])
+    expect(logs).toEqual(['32'])
   })
 
   test('idle_in_transaction_session_timeout releases the locks of a transaction', async () => {
@@ -176,7 +177,8 @@ describe('statements and sessions', () => {
         log(result, (performance.now() - start).toFixed(1))
       }`,
     )
-    expect(logs).toEqual(['1 0.4', '2 1.2'])
+    const commitMs = new CommitTimes(800, 1).next(1).durationUs / 1000
+    expect(logs).toEqual(['1 0.4', `2 ${(0.4 + commitMs).toFixed(1)}`])
   })
 
   test('VACUUM marks a page that was just written as all-visible', async () => {

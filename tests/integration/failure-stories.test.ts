@@ -62,7 +62,7 @@ test.each([
 
 test.each([
   ['circuit-breaker', 'ask-less-often', /2\.533 s.*charge.*2\.904 s.*charge/s],
-  ['replication', 'spare-the-leader', /(store#1: read[^\n]*Count: \d\/7.*){7}/s],
+  ['replication', 'spare-the-leader', /(store#1: read[^\n]*Count: \d\/6.*){6}/s],
   ['rolling-deployment', 'start-first', /^Instances in service.*limit 5/s],
   ['transactional-outbox', 'nudge-the-relay', /^Publication delay.*limit 30 ms/s],
   ['rate-limiting', 'orders-first', /^Successful orders.*limit 95%/s],

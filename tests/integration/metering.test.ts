@@ -2,6 +2,7 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import type { MeterSpec } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
+import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
 import { runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
@@ -117,9 +118,11 @@ await time('tx', write)
 await time('pg', write)`
     const costs = { sendMs: 1, commitWaitMs: 20 }
     const { texts, workMs, metrics } = await run(code, costs, { ...lab, client })
-    expect(texts).toEqual(['8', '8', '38', '54', '40'])
+    const commits = new CommitTimes(10_000, 1)
+    const addCommit = (ms: number) => expect.closeTo(ms + commits.next(1).durationUs / 1000)
+    expect(texts.map(Number)).toEqual([8, 8, addCommit(28), addCommit(44), addCommit(30)])
     expect(workMs).toEqual(Array(8).fill(1))
-    expect(metrics['database/main.busyMs']?.count).toBe(8 * 6 + 3 * 10)
+    expect(metrics['database/main.busyMs']?.count).toBeCloseTo(8 * 6 + 3 * 10)
   })
 
   test('refuses SQL that is not durable', async () => {

@@ -133,7 +133,7 @@ describe('race tests', () => {
   })
 
   test('a held commit exposes the lost update, and a single run repeats it', async () => {
-    const faults = [{ ...overlap, holds: [{ table: 'wallets', nth: 1, forMs: 169 }] }]
+    const faults = [{ ...overlap, holds: [{ table: 'wallets', nth: 1, forMs: 167 }] }]
     const { byCheck, shrunk } = await sweep('close')
     expect(Object.keys(byCheck)).toEqual(['no deposit is lost'])
     expect(shrunk[0]!.faults).toEqual(faults)

@@ -114,15 +114,14 @@ describe('race tests', () => {
   ])('%s fails the checks %j', async (_, failed, body, options = {}) => {
     const base = createSpec(body, options)
     const { result } = await sweepAndShrink(supervisor, { base, mode: 'seeds', seeds: 1 }, 1).done
-    expect([result.error, result.races?.untested, Object.keys(result.byCheck)]).toEqual([
-      null,
-      null,
-      failed,
-    ])
-    if (result.first === null) return
+    expect([result.error, Object.keys(result.byCheck)]).toEqual([null, failed])
+    if (result.first === null) {
+      expect(result.races?.untested).toBeNull()
+      return
+    }
     const { faults, fingerprint } = result.first
-    // Transactions that start together overlap without a fault.
-    expect(faults).toMatchObject(body.includes('db.transaction') ? [] : [{ kind: 'overlap' }])
+    // Requests that start together overlap without a fault.
+    expect(faults).toMatchObject(options.gapMs ? [{ kind: 'overlap' }] : [])
     expect((await supervisor.run({ ...base, faults }).done).result.fingerprint).toBe(fingerprint)
   })
 

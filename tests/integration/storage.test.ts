@@ -17,7 +17,7 @@ const lab = (service: string, more = ''): LabFiles => ({
       const each = (to) => constant({ from: 'people', to, method: 'add', rate: 100, startMs: 5, untilMs: 106 })
       export default lab({
         services: { store: ${service} },
-        database: { linkMs: 1, statementMs: 1, commitMs: 1, rowMs: 0 },
+        database: { linkMs: 1, statementMs: 2, commitMs: 0, rowMs: 0 },
         scenarios: { all: scenario({ title: 'a', about: 'b', endMs: 300, load: [each('store')] }) },
       })`,
     'checks.ts': 'export default []',

@@ -81,8 +81,7 @@ for (const [name, path, ...edits] of mistakes) {
     ])
     const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
     expect(verdict).toMatchObject({ solved: false, error: null, failed: { problem: null } })
-    // The transactions overlap in an ordinary run, but the shorter gaps need a held commit.
-    const isHeld = verdict.failed!.faults.some(({ kind }) => kind === 'overlap')
-    expect(isHeld).toBe(name !== 'a transaction')
+    // A commit takes time, so the requests overlap without a race test.
+    expect(verdict.failed!.faults.map(({ kind }) => kind)).not.toContain('overlap')
   })
 }

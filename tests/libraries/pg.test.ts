@@ -4,6 +4,7 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
+import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { runProgram } from './run-program.ts'
@@ -133,10 +134,12 @@ describe('the engine', () => {
         const insert = 'insert into t values (' + n + ')'
         if (n === 1) await db.transaction((tx) => tx.query(insert))
         else for (const sql of ['begin', n === 2 ? insert : 'select 1', 'commit']) await client.query(sql)
-        log((performance.now() - start).toFixed(1))
+        log((performance.now() - start).toFixed(2))
       })`,
     )
-    expect(texts).toEqual(['2.0', '2.0', '1.2'])
+    const commits = new CommitTimes(800, 1)
+    const addCommit = (ms: number) => expect.closeTo(ms + commits.next(1).durationUs / 1000, 1)
+    expect(texts.map(Number)).toEqual([addCommit(1.2), addCommit(1.2), expect.closeTo(1.2, 1)])
   })
 
   test('records committed changes, and answers SQL at an event', async () => {

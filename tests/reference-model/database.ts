@@ -174,7 +174,8 @@ export class ReferenceDatabase {
     run.at(commitStart + Math.round(meanUs * (0.5 + 4 * this.#random.float() ** 7)), null, () => {
       this.#rows += committedRows
       this.#record(connection)
-      run.at(run.now + Math.round(job.instance.slowness), null, () => this.#respond(connection, rows))
+      const respondAt = run.now + Math.round(job.instance.slowness)
+      run.at(respondAt, null, () => this.#respond(connection, rows))
     })
   }
 

@@ -36,7 +36,7 @@ test('omits fields that have their default value', () => {
   expect(serializeReplay(makeReplay())).toMatchInlineSnapshot(`
     "{
       "orrery": 1,
-      "simulation": 10,
+      "simulation": 11,
       "lab": "outbox",
       "variant": "naive",
       "scenario": "crash",

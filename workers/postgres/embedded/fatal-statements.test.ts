@@ -1,4 +1,4 @@
-/** Tests statements that reach a limit of the WebAssembly build, which must not end the database. */
+/** Tests that a statement which reaches a limit of this build does not end the database. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { InitialDatabaseState } from '../../../app/simulation/postgres/prepared-database.ts'
 import { DbSession } from '../../../app/simulation/postgres/session-types.ts'

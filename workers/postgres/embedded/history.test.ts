@@ -20,7 +20,7 @@ let withHistory: TestDatabaseScheduler
 let state: InitialDatabaseState
 let orderSession: DbSession
 
-useMeanCommitTimes()
+beforeEach(useMeanCommitTimes)
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   withoutHistory = new TestDatabaseScheduler(database)

@@ -13,7 +13,7 @@ let state: InitialDatabaseState
 let sessionA: DbSession
 let sessionB: DbSession
 
-useMeanCommitTimes()
+beforeEach(useMeanCommitTimes)
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database)

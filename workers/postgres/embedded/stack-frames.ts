@@ -1,8 +1,8 @@
 /**
  * PostgreSQL measures the depth of a recursion by the stack in the memory. A function whose
  * variables are all in WebAssembly's locals has no frame there, so V8's stack would overflow first
- * and end the database. Each such function that checks the depth moves to a new index, and a wrapper
- * with a small frame takes its place.
+ * and end the database. Each such function that checks the depth moves to a new index, and a
+ * wrapper with a small frame takes its place.
  */
 import { functionIndexes, importedFunctionCount } from './pglite-internals.ts'
 import { encodeNumber, opcodes } from './wasm-encoding.ts'

@@ -1,4 +1,3 @@
-import { beforeEach, vi } from 'vitest'
 import { SeededRandom } from '../../../app/simulation/engine/random.ts'
 import { DatabaseActor } from '../../../app/simulation/postgres/backends/database-actor.ts'
 import { migrateDatabase } from '../../../app/simulation/postgres/backends/migrations.ts'
@@ -49,12 +48,13 @@ export const getOutcome = ({ result, error }: DatabaseJob): unknown =>
 export const getWorkUs = ({ costUs, elapsedWorkUs = 0 }: DatabaseJob): number =>
   costUs + elapsedWorkUs
 
-/** Makes every commit of a test file take exactly its mean time. */
-export function useMeanCommitTimes(): void {
-  beforeEach(() => {
-    const draw = vi.spyOn(SeededRandom.prototype, 'float').mockReturnValue(8 ** (-1 / 7))
-    return () => draw.mockRestore()
-  })
+/** Makes every commit take exactly its mean time, until the returned function is called. */
+export function useMeanCommitTimes(): () => void {
+  const { float } = SeededRandom.prototype
+  SeededRandom.prototype.float = () => 8 ** (-1 / 7)
+  return () => {
+    SeededRandom.prototype.float = float
+  }
 }
 
 /** Formats microseconds as milliseconds. */

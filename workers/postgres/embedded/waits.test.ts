@@ -19,7 +19,7 @@ let holder: DbSession
 let waiter: DbSession
 let observer: DbSession
 
-useMeanCommitTimes()
+beforeEach(useMeanCommitTimes)
 beforeAll(async () => {
   database = await bootPostgres(await loadTestPostgresImage())
   scheduler = new TestDatabaseScheduler(database, { history: true })

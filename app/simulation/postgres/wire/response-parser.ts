@@ -171,8 +171,8 @@ export class PgResponseParser {
   }
 
   /**
-   * Parses `responseBuffer[from..length)`. Rows are decoded with `description`, which is updated if the
-   * response contains a new one. For several statements, the rows of the last one are retained.
+   * Parses `responseBuffer[from..length)`. Rows are decoded with `description`, which is updated
+   * if the response contains a new one. For several statements, the last one's rows are retained.
    */
   read(
     length: number,
