@@ -68,18 +68,37 @@ test.each([
   expect((await report('', fields)).states).toEqual(expected)
 })
 
-test('attributes a failure by its message, to a constraint, or else to its check', async () => {
-  const byMessage = `checklist: [{ text: 'A.' }, { text: 'B.', told: ['not charged'] }]`
-  expect((await report('', byMessage)).states).toEqual(['untested', 'failed'])
+test('opens a stored lab with `told`, and joins the items that only it distinguished', async () => {
+  const stored = `checklist: [
+    { text: 'A.' },
+    { text: 'B.', told: ['not charged'] },
+    { text: 'C.', trials: ['crash'], told: ['twice'] },
+  ], constraints: ['D.', { text: 'E.', told: ['late'] }]`
+  const { checklist, constraints } = await report('', stored)
+  expect([...checklist, ...constraints].map(({ text, state }) => [text, state])).toEqual([
+    ['A. B. E.', 'failed'],
+    ['C.', 'untested'],
+    ['D.', 'untested'],
+  ])
+})
+
+test('opens a stored warm-up with a long constraint that has `told`', async () => {
+  const stored = `level: 'warm-up', checklist: [{ text: 'A.' }],
+    constraints: [{ text: '${'word '.repeat(50)}', told: ['late'] }]`
+  expect((await report('', stored)).states).toEqual(['failed'])
+})
+
+test('attributes a failure to a constraint, or else to its check', async () => {
+  const twoItems = `checklist: [{ text: 'A.' }, { id: 'b', text: 'B.' }]`
   const refuse = "throw new Error('busy')"
-  expect(await report(refuse, byMessage)).toMatchObject({
+  expect(await report(refuse, twoItems)).toMatchObject({
     states: ['untested', 'untested'],
     failure: {
       requirement: 'No more requests fail than with the reference solution.',
       isListed: false,
     },
   })
-  const listed = `${byMessage}, constraints: ['C.', { text: 'D.', checks: ['failed-requests'] }]`
+  const listed = `${twoItems}, constraints: ['C.', { text: 'D.', checks: ['failed-requests'] }]`
   const { constraints, states } = await report(refuse, listed)
   expect([states.length, constraints[1]!.state]).toEqual([2, 'failed'])
 })

@@ -35,14 +35,6 @@ test.each(definitions)('%s: names its requirements by ID', (_name, files) => {
   const nodes = ['checks.ts', 'exercises.ts'].flatMap((file) => [
     ...walkSyntaxTree(parseRepositoryFile(file, files[file]!).program),
   ])
-  const told = nodes.flatMap((node) =>
-    findProperty(node, 'told') ? listStrings(findProperty(node, 'text')).join() : [],
-  )
-  expect(
-    told,
-    'Replace "told" with an ID. See "Requirement IDs" in docs/author/exercises.md.',
-  ).toEqual([])
-
   const isItem = (node: SourceSyntaxNode) =>
     findProperty(node, 'text') ?? findProperty(node, 'checks')
   const idNodes = nodes.filter(isItem).flatMap((node) => findProperty(node, 'id') ?? [])

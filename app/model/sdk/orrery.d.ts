@@ -2426,8 +2426,6 @@ export interface Requirement {
    * no other requirement lists for the same check.
    */
   trials?: readonly string[]
-  /** Texts that occur only in the failure messages for this item. New labs use `id` instead. */
-  told?: readonly string[]
 }
 /** A task whose solution is verified by a check. */
 export interface Exercise {

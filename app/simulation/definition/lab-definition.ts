@@ -27,6 +27,7 @@ import { findTaskProblem } from '../judging/exercise/validate-task.ts'
 import { describeView, validateViews } from '../judging/views/validate-views.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
 import { findDatabaseOptionProblem } from './database-options.ts'
+import { migrateToldRequirements } from './migrate-told-requirements.ts'
 import { findProcessOptionProblem } from './process-options.ts'
 import { resolveScenarioFaults } from './scenario-lists.ts'
 import { findLoadScaleProblem } from './validate-load-scale.ts'
@@ -332,17 +333,18 @@ function parseExercises(
   checks: readonly Check[],
 ): readonly Exercise[] {
   const file = `${id}/exercises.ts`
-  const exercises = exports['exercises.ts'] ?? []
-  if (!Array.isArray(exercises)) {
+  const exported = exports['exercises.ts'] ?? []
+  if (!Array.isArray(exported)) {
     throw new LabError(
       file,
       'The default export of exercises.ts must be an array of exercises, such as [exercise({…})].',
     )
   }
+  const exercises = exported.map((exercise) => migrateToldRequirements(exercise, checks))
   const reject = (exercise: Exercise, problem: string) => {
     throw new LabError(file, `The exercise '${exercise.id}' ${problem}`)
   }
-  for (const exercise of exercises as Exercise[]) {
+  for (const exercise of exercises) {
     const { trials = [], races = [], suspends = [] } = exercise
     const fieldProblem = findExerciseFieldProblem(exercise, Object.keys(spec.scenarios))
     if (fieldProblem !== null) reject(exercise, fieldProblem)

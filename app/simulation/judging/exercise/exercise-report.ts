@@ -11,7 +11,6 @@ import {
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { Story } from '../../../model/protocol/story-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
-import { containsText } from '../../../model/trace/text/engine-messages.ts'
 import { inflectUnit } from '../../../model/trace/text/format-value.ts'
 import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
@@ -114,9 +113,8 @@ export function createExerciseReport(
   }
 }
 
-/** Such an item fails only if a witness names it by its ID or by the text of its message. */
-const mustBeNamed = ({ id, told }: TaskRequirement): boolean =>
-  id !== undefined || told !== undefined
+/** Such an item fails only if a witness names it by its ID. */
+const mustBeNamed = ({ id }: TaskRequirement): boolean => id !== undefined
 
 /** A requirement without `trials` covers the trials that no other one lists for the same check. */
 export function coversTrial(
@@ -138,12 +136,9 @@ function findViolated(
 ): TaskRequirement[] {
   const trial = trials.find(({ state }) => state === 'failed')
   if (failed?.checkId === undefined || failed.isRenamed || trial === undefined) return []
-  const { checkId, because, requirements = [] } = failed
+  const { checkId, requirements = [] } = failed
   const candidates = all.filter((item) => coversTrial(item, all, checkId, trial.name))
-  const isTold = (text: string) => containsText(because, text)
-  const named = candidates.filter(
-    ({ id, told }) => (id !== undefined && requirements.includes(id)) || told?.some(isTold),
-  )
+  const named = candidates.filter(({ id }) => id !== undefined && requirements.includes(id))
   return named.length > 0 ? named : candidates.filter((item) => !mustBeNamed(item))
 }
 

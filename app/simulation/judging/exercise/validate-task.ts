@@ -14,7 +14,7 @@ import { findIncidentProblem } from './validate-incident.ts'
 
 const levels = ['warm-up', 'rebuild', 'extension']
 const maxWarmUpWords = 50
-const requirementKeys = ['id', 'text', 'checks', 'trials', 'told']
+const requirementKeys = ['id', 'text', 'checks', 'trials']
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value.trim() !== ''
 const isTextList = (value: unknown): boolean =>
@@ -81,11 +81,11 @@ function findRequirementsProblem(exercise: Exercise, labChecks: readonly Check[]
     if (!isText((item as Requirement | null)?.text))
       return "has a requirement without text. Write it as { text: 'No order is lost.' }."
     const requirement = item as Requirement
-    const { id, text, checks: named = [exercise.check.name], trials: only = [], told } = requirement
+    const { id, text, checks: named = [exercise.check.name], trials: only = [] } = requirement
     const problem = findRequirementProblem(requirement, checks, trials)
     if (problem !== null) return `has the requirement "${text}", which ${problem}`
     const names = named.map((name) => findCheckByReference(checks, name)!.name)
-    const key = JSON.stringify([names.sort(), only.toSorted(), id, told])
+    const key = JSON.stringify([names.sort(), only.toSorted(), id])
     if (seen.has(key)) {
       return (
         `tests the requirements "${seen.get(key)}" and "${text}" in the same way, so a failure ` +
@@ -114,7 +114,7 @@ function findRequirementProblem(
   if (key) return `has the unknown key '${key}'. Valid keys: ${requirementKeys.join(', ')}.`
   if (requirement.id !== undefined && !isStableId(requirement.id))
     return `has the invalid id '${requirement.id}'. ${stableIdRule}`
-  for (const field of ['checks', 'trials', 'told'] as const) {
+  for (const field of ['checks', 'trials'] as const) {
     if (requirement[field] === undefined || isTextList(requirement[field])) continue
     return `has an invalid value for ${field}. Use an array of one or more strings.`
   }
