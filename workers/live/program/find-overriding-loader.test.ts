@@ -76,6 +76,13 @@ test.for([
   [{}, 'set -a; source .env.local; ./server', 'The command'],
   [{}, 'export $(grep -v "^#" .env | xargs) && ./server', 'The command'],
   [{}, 'dotenv run -- python a.py', 'The command'],
+  [{ 'api/run.sh': 'source .env' }, 'cd api && ./run.sh', 'api/run.sh:1'],
+  [{ 'api/Makefile': makefile.Makefile }, 'make -C api web', 'api/Makefile:16'],
+  [
+    { 'api/package.json': start('env-cmd node a.js')['package.json'] },
+    'npm --prefix api start',
+    'The script "start" in api/package.json',
+  ],
 ] as const)('finds the loader in %j with `%s`', ([files, command, place]) => {
   expect(find(files, command)).toBe(place)
 })

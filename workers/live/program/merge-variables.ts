@@ -1,4 +1,5 @@
 /** Computes the variables that a program would have without Orrery, whichever file it loads. */
+import path from 'node:path'
 import { namesAddress } from './addresses/redirect-addresses.ts'
 import type { EnvFile } from './read-env-files.ts'
 
@@ -20,7 +21,7 @@ const isForDeployment = ({ name }: EnvFile): boolean => /prod|stag/.test(name)
 function rankFile(file: EnvFile): number {
   if (isForDeployment(file)) return 3
   if (file.name.endsWith('.local')) return 0
-  return file.name === '.env' ? 2 : 1
+  return path.basename(file.name) === '.env' ? 2 : 1
 }
 
 /**

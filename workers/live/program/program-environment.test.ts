@@ -116,6 +116,10 @@ test.for([
     'DB_HOST=real | DB_PORT=6543 | DB_USER=u | DB_SSLMODE=require | POSTGRES_PASSWORD=p',
     'DB_HOST=127.0.0.1 | DB_PORT=2 | DB_USER=orrery | DB_NAME=order | DB_SSLMODE=disable | POSTGRES_PASSWORD=secret',
   ],
+  [
+    'Db__Host=real | Db__Port=5432 | Db__Password=p',
+    'Db__Host=127.0.0.1 | Db__Port=2 | Db__Password=secret',
+  ],
   ['DB_PORT=6543', 'DB_HOST=127.0.0.1 | DB_PORT=2 | DB_PASSWORD=secret'],
   ['DB_HOST=localhost', 'DB_HOST=127.9.9.9 | DB_PORT=2'],
   ['DB_HOST=/cloudsql/a:b:c | DB_PORT=5432', 'DB_HOST=127.0.0.1 | DB_PORT=2'],
@@ -156,6 +160,8 @@ test.for([
   ['LEDGER=dns:///real:443', 'LEDGER=dns:///127.0.0.1:70'],
   ['USERS_GRPC_ADDR=localhost:50051', 'USERS_GRPC_ADDR=127.0.0.1:70'],
   ['JAVA_OPTS=-Xmx1g -Dmail=http://real/a', 'JAVA_OPTS=-Xmx1g -Dmail=http://127.0.0.1:70/a'],
+  ['SQL=Server=real,1433;Database=x', 'SQL=Server=127.0.0.1,70;Database=x'],
+  ['Crm__Host=real | Crm__Port=9000', 'Crm__Host=127.0.0.1 | Crm__Port=70'],
   ['SMTP_SERVER=real.example.com | SMTP_PORT=587', 'SMTP_SERVER=127.0.0.1 | SMTP_PORT=70'],
   ['PAYMENTS_PORT=9001', 'PAYMENTS_HOST=127.0.0.1 | PAYMENTS_PORT=70'],
   ['PAYMENTS_HOST=real.example.com', 'PAYMENTS_HOST=127.0.0.1:70'],
@@ -225,6 +231,11 @@ describe('files', () => {
       'http://127.0.0.1:71/base',
       'http://127.0.0.1:72',
     ])
+  })
+
+  test('the first of several files named .env has precedence', async () => {
+    const files = { '.env': 'A=http://real/own', 'docker/.env': 'A=http://real/other' }
+    expect((await create({ files })).variables.A).toBe('http://127.0.0.1:70/own')
   })
 
   test('references are expanded, and a cycle ends', async () => {

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { createTestFolder, writeFiles } from '../../../tests/support/temporary-files.ts'
 import { readEnvFiles } from './read-env-files.ts'
 
 function createFolder(files: Record<string, string | Buffer>): string {
@@ -25,9 +26,41 @@ test("reads a file that the command names, and the parent's if the folder has no
   mkdirSync(folder)
   const listNames = () =>
     readEnvFiles(folder, 'node --env-file=../test.env .').map(({ name }) => path.basename(name))
-  expect(listNames()).toEqual(['.env', 'test.env'])
+  expect(listNames()).toEqual(['test.env', '.env'])
   mkdirSync(path.join(folder, '.env'))
   expect(listNames()).toEqual(['test.env'])
+})
+
+const workspace = {
+  'shop/.env': '',
+  'shop/config/.env': '',
+  'shop/public/scene.env': ' '.repeat(2 << 20),
+  'shop/node_modules/a/.env': '',
+  'shop/tests/.env': '',
+  'shop/package.json': '{ "scripts": { "start": "npm start -w @shop/api" } }',
+  'shop/Makefile': 'serve:\n\tcd backend && gunicorn wsgi\n',
+  'shop/apps/api/package.json': '{}',
+  'shop/apps/api/.env.local': '',
+  'shop/backend/pyproject.toml': '',
+  'shop/backend/.env': '',
+  'other/.env': '',
+}
+const ownFiles = ['.env', 'config/.env']
+
+test.each([
+  ['node .', ownFiles],
+  ['npm start', ['.env', 'apps/api/.env.local', 'config/.env']],
+  ['python backend/manage.py', ['backend/.env', ...ownFiles]],
+  ['uvicorn backend.main:app', ['.env', 'backend/.env', 'config/.env']],
+  ['gunicorn --chdir backend wsgi', ['backend/.env', ...ownFiles]],
+  ['make serve', ['backend/.env', ...ownFiles]],
+  ['cd "../other" && ./server', ['../other/.env', ...ownFiles]],
+  ['python ../other/main.py', ['../other/.env', ...ownFiles]],
+])('for %s, reads the subfolders but no unrelated project', (command, names) => {
+  const parent = createTestFolder('orrery-env-')
+  writeFiles(parent, workspace)
+  const files = readEnvFiles(path.join(parent, 'shop'), command)
+  expect(files.map(({ name }) => name)).toEqual(names.map(path.normalize))
 })
 
 test('ignores a folder and a broken link', () => {

@@ -1,8 +1,10 @@
 /** Reads the files from which a dotenv loader can fill the environment of a program. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { parseEnv } from 'node:util'
 import { decodeDamagedText } from '../../../app/analysis/formats/decode-text.ts'
+import { followCommand } from './follow-command.ts'
+import { listProjectFiles, readFolder } from './project-files.ts'
 
 export interface EnvFile {
   /** The path from the program's folder, such as `.env.local`. */
@@ -48,15 +50,39 @@ function findNearestFile(folder: string): string[] {
   return path.dirname(folder) === folder ? [] : findNearestFile(path.dirname(folder))
 }
 
+const isEnvFile = (file: string): boolean =>
+  envFilePattern.test(path.basename(file)) && !ignoredPattern.test(path.basename(file))
+
+/** A large file in a subfolder has another format, such as that of a texture. */
+const isSmall = (file: string): boolean =>
+  (statSync(file, { throwIfNoEntry: false })?.size ?? 0) <= maxFileBytes
+
 /**
- * Returns the files of the folder, and those that the program's command names, in the order of
- * their names. Throws if one cannot be read.
+ * Returns the files to which the program's command leads, then those of the folder in which it
+ * runs, and then those of the subfolders. A subfolder with its own manifest is another project, so
+ * it counts only if the command names it. Throws if a file cannot be read.
  */
 export function readEnvFiles(folder: string, command = ''): EnvFile[] {
   const root = path.resolve(folder)
-  const names = [...readdirSync(root), ...command.split(/[\s"'=;&|]+/), ...findNearestFile(root)]
-    .filter((name) => envFilePattern.test(path.basename(name)))
-    .filter((name) => !ignoredPattern.test(path.basename(name)))
-    .map((name) => path.relative(root, path.resolve(root, name)))
-  return [...new Set(names)].sort().flatMap((name) => readEnvFile(root, name))
+  const { texts, files, folders } = followCommand(root, command)
+  const executed = texts.flatMap(({ text, setting }) => (setting === undefined ? text : []))
+  const words = new Set(executed.join(' ').split(/[^\w-]+/))
+  const resolve = (name: string): string => path.resolve(root, name)
+  const listNearbyFiles = (name: string): string[] => [
+    ...readFolder(resolve(name))
+      .map((entry) => path.join(name, entry.name))
+      .sort(),
+    ...findNearestFile(resolve(name)),
+  ]
+  const names = [
+    ...command.split(/[\s"'=;&|]+/),
+    ...files.flatMap((file) => findNearestFile(path.dirname(resolve(file)))),
+    ...folders.flatMap(listNearbyFiles),
+    ...folders
+      .flatMap((start) => listProjectFiles(root, start, (name) => words.has(name)))
+      .filter((file) => isEnvFile(file) && isSmall(resolve(file)))
+      .sort(),
+  ]
+  const paths = names.filter(isEnvFile).map((name) => path.relative(root, resolve(name)))
+  return [...new Set(paths)].flatMap((name) => readEnvFile(root, name))
 }

@@ -98,7 +98,8 @@ function findKeywordString(value: string): Address[] {
 
   function format(to: string, replacements: readonly [RegExp, string][]): string {
     // The clients of SQL Server have no keyword for the port.
-    const hasPortInHost = !isPostgres && find(/^initial catalog$/i) !== undefined
+    const isSqlServer = find(/^initial catalog$/i) !== undefined || /,\d+$/.test(host ?? '')
+    const hasPortInHost = !isPostgres && isSqlServer
     const all: readonly [RegExp, string][] = [
       [hostKeywordPattern, hasPortInHost ? `${loopbackHost},${to}` : loopbackHost],
       [/^port$/i, to],

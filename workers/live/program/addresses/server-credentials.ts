@@ -48,7 +48,10 @@ export function listCredentialVariables(
   const variables = new Map<string, string>()
   function add(prefix: string, settings: Settings, isAlways: boolean): void {
     for (const [word, value] of Object.entries(settings)) {
-      const name = prefix + (/[a-z]/.test(prefix) ? word.toLowerCase() : word)
+      const usual = prefix + (/[a-z]/.test(prefix) ? word.toLowerCase() : word)
+      // The names of .NET have the form `Db__Password`.
+      const capitalized = prefix + word[0] + word.slice(1).toLowerCase()
+      const name = defined.has(capitalized) ? capitalized : usual
       if (isAlways || defined.has(name)) variables.set(name, value)
     }
   }

@@ -55,9 +55,12 @@ export function parseAddressName(name: string): AddressName | undefined {
   return role === undefined ? undefined : { prefix, role, suffix }
 }
 
-/** Returns the name with another role, such as `DB_PORT` for `DB_HOST`. */
-export const replaceRole = ({ prefix, role, suffix }: AddressName, other: string): string =>
-  prefix + (role === role.toLowerCase() ? other.toLowerCase() : other) + suffix
+/** Returns the name with another role, such as `DB_PORT` for `DB_HOST`, in the same case. */
+export function replaceRole({ prefix, role, suffix }: AddressName, other: string): string {
+  if (role === role.toUpperCase()) return prefix + other + suffix
+  const capitals = role === role.toLowerCase() ? 0 : 1
+  return prefix + other.slice(0, capitals) + other.slice(capitals).toLowerCase() + suffix
+}
 
 /** Build tools load code from these addresses, or need them to run at all. */
 const toolPattern =
