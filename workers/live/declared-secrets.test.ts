@@ -20,6 +20,13 @@ test.each([
   ['DATABASE_URL', `postgres://ann:${secret}@db.example/shop`],
   ['ERRORS_DSN', `https://${secret}@errors.example/4`],
   ['CHAT_WEBHOOK_URL', `https://chat.example/services/${secret}`],
+  ['LEGACY_DB', `ann:${secret}@tcp(db.example:3306)/shop`],
+  ['LEDGER_DB', `jdbc:oracle:thin:ann/${secret}@db.example:1521/shop`],
+  ['REPOSITORY_URL', `https://${secret}@git.example/shop`],
+  ['STORAGE', `AccountName=shop;AccountKey=${secret};Protocol=https`],
+  ['REPORTS_DB', `host=db.example password=${secret} dbname=shop`],
+  ['JAVA_OPTS', `-Xmx1g -Dcrm.password=${secret}`],
+  ['OTEL_EXPORTER_OTLP_HEADERS', `x-dataset=shop,x-team=${secret}`],
 ])('%s has a secret', (name, value) => {
   expect(listSecrets(name, value)).toContain(secret)
 })
@@ -44,6 +51,13 @@ test.each([
   'TOKEN_URL',
   'KEYBOARD',
 ])('%s is ordinary', (name) => expect(listSecrets(name, secret)).toEqual([]))
+
+test.each([
+  ['STORAGE', `AccountName=${secret};Protocol=https`],
+  ['REPOSITORY_URL', 'ssh://git@git.example/shop'],
+  ['EXTRA_HEADERS', 'content-type=application/octet-stream'],
+  ['MAIL_FROM', 'mailto:shop@mail.example'],
+])('%s=%s has no secret', (name, value) => expect(listSecrets(name, value)).toEqual([]))
 
 test('replaces the secrets of the settings, and keeps their templates and layout', () => {
   const format = (value: string): string => `{

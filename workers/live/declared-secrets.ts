@@ -26,6 +26,14 @@ const ordinaryName =
 /** The address itself grants access, as that of a chat's webhook does. */
 const secretAddressName = /HOOK|DSN/
 const addressPart = /(?<=\/)(?=[\w-]*\d)[\w-]{16,}/g
+/** These match a token in the place of a URL's user, and the passwords of MySQL and Oracle. */
+const loginPatterns = [
+  /(?<=:\/\/)(?=[\w.-]*\d)[\w.-]{16,}(?=(:[^\s/]*)?@)/g,
+  /(?<=^[\w.-]+:)(?!\/\/).+(?=@(tcp|unix)\()/g,
+  /(?<=^jdbc:oracle:\w+:[^/@]+\/)[^@]+(?=@)/g,
+]
+/** Matches a part of a connection string, of a list of headers, or of a list of options. */
+const setting = /(?<![\w.-])([\w.-]{1,64})=([^\s;,&"']+)/g
 const templatePlaceholder = /\{\w+\}/
 
 const normalizeName = (name: string): string =>
@@ -37,6 +45,19 @@ export function isSecretVariable(name: string, value: string): boolean {
   return secretWord.test(normalized) || isCredential(name, value)
 }
 
+/** Lists the secrets that are only a part of a variable's value. */
+function* listContainedSecrets(name: string, value: string): Generator<string> {
+  const normalized = normalizeName(name)
+  const patterns = [...loginPatterns, ...(secretAddressName.test(normalized) ? [addressPart] : [])]
+  for (const pattern of patterns) yield* value.match(pattern) ?? []
+  for (const [, key = '', part = ''] of value.matchAll(setting)) {
+    // Each vendor has its own header for a key, as in `OTEL_EXPORTER_OTLP_HEADERS`.
+    const isHeaderKey =
+      normalized.endsWith('HEADERS') && part.length >= minDistinctiveLength && /\d/.test(part)
+    if (isHeaderKey || isSecretVariable(key, part)) yield part
+  }
+}
+
 export function addVariableSecrets(variables: Iterable<Variable>, add: AddSecret): void {
   for (const [name, value] of variables) {
     if (value === '') continue
@@ -45,8 +66,7 @@ export function addVariableSecrets(variables: Iterable<Variable>, add: AddSecret
       for (const form of new Set([secret, decodeEscapes(secret)])) add(form)
       return secret
     })
-    if (secretAddressName.test(normalizeName(name)))
-      for (const [part] of value.matchAll(addressPart)) add(part)
+    for (const part of listContainedSecrets(name, value)) add(part)
     if (!isSecretVariable(name, value)) continue
     add(value)
     // A program can use one key of a list, or print a certificate line by line.
@@ -65,4 +85,14 @@ export function replaceSettingsSecrets(settings: string, add: AddSecret): string
   return replaced.replace(/(?<="([\w.-]+)"\s*:\s*")[^"\\]{16,}(?=")/g, (value, name: string) =>
     isSecretVariable(name, value) && !isCredential(name, value) ? replace(name, value) : value,
   )
+}
+
+/** Lists the headers that a template sends. Settings of another form have none. */
+export function listSettingsHeaders(settings: string): Variable[] {
+  try {
+    const headers: [string, unknown][] = Object.entries(JSON.parse(settings).headers)
+    return headers.map(([name, value]) => [name, String(value)])
+  } catch {
+    return []
+  }
 }

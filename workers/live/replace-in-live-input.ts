@@ -31,6 +31,8 @@ type Params = NonNullable<ExtendedQuery['params']>
 const minAmqpFrameBytes = 4_096
 const byteaOid = 17
 const uuidOid = 2950
+/** The types text, varchar, json, jsonb, and bytea. */
+const textOids = [25, 1043, 114, 3802, byteaOid]
 
 const readText = (bytes: Uint8Array | null): string | undefined =>
   bytes !== null && isUtf8(bytes) ? Buffer.from(bytes).toString() : undefined
@@ -119,6 +121,36 @@ const isBinaryText = (text: string): boolean => /[\0-\x08\x0e-\x1a]/.test(text)
 
 const formatUuid = (hex: string): string => hex.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 
+/** Returns undefined if the bytes are no text. */
+export function mapTextBytes(bytes: Buffer, map: (text: string) => string): Buffer | undefined {
+  // A value of the type jsonb starts with its version, which is 1.
+  const version = bytes.subarray(0, bytes[0] === 1 ? 1 : 0)
+  const text = readText(bytes.subarray(version.length))
+  if (text === undefined || isBinaryText(text)) return undefined
+  return Buffer.concat([version, Buffer.from(map(text))])
+}
+
+/**
+ * An array in the binary format has the number of its dimensions, a flag, the type of its elements,
+ * and two numbers for each dimension. Each element follows its length, which is -1 for a null.
+ * Returns undefined if the bytes are no array of texts.
+ */
+function mapTextArray(bytes: Buffer, map: (text: string) => string): Buffer | undefined {
+  if (bytes.length < 20 || !textOids.includes(bytes.readUInt32BE(8))) return undefined
+  let at = 12 + 8 * bytes.readUInt32BE(0)
+  const parts = [bytes.subarray(0, at)]
+  while (at + 4 <= bytes.length) {
+    const length = bytes.readInt32BE(at)
+    const element = bytes.subarray(at + 4, at + 4 + Math.max(length, 0))
+    const mapped = length > 0 ? (mapTextBytes(element, map) ?? element) : element
+    const head = Buffer.alloc(4)
+    head.writeInt32BE(length > 0 ? mapped.length : length)
+    parts.push(head, mapped)
+    at += 4 + Math.max(length, 0)
+  }
+  return at === bytes.length ? Buffer.concat(parts) : undefined
+}
+
 /** `mapText` receives the text of each parameter that has one, even in the binary format. */
 export function mapParams(
   { params = [], types }: ExtendedQuery,
@@ -133,13 +165,12 @@ export function mapParams(
       return isUuid(mapped) ? { bytea: `\\x${mapped.replaceAll('-', '')}` } : param
     }
     const bytes = Buffer.from(hex, 'hex')
-    // A value of the type jsonb starts with its version, which is 1.
-    const version = bytes.subarray(0, bytes[0] === 1 ? 1 : 0)
-    const text = readText(bytes.subarray(version.length))
-    if (text !== undefined && !isBinaryText(text))
-      return {
-        bytea: `\\x${version.toString('hex')}${Buffer.from(mapText(text, index)).toString('hex')}`,
-      }
+    const map = (text: string): string => mapText(text, index)
+    const text = mapTextBytes(bytes, map)
+    if (text !== undefined) return { bytea: `\\x${text.toString('hex')}` }
+    // An element can be binary.
+    const array = mapTextArray(bytes, map)
+    if (array !== undefined) return { bytea: `\\x${mapBinary(array).toString('hex')}` }
     const mapped = types[index] === byteaOid ? mapText(param.bytea, index) : param.bytea
     const result = mapped.startsWith('\\x') ? mapBinary(bytes) : Buffer.from(mapped)
     return { bytea: `\\x${result.toString('hex')}` }

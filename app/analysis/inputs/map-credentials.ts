@@ -48,6 +48,9 @@ const assignment = new RegExp(
     String.raw`(\\?["'])(?![\s,)}\]"'])(.+?)(?<!\\)\2`,
   'gi',
 )
+/** Matches a line or a string such as `X-Api-Key: a1b2c3d4`, but not `Authorization: denied`. */
+const headerLine =
+  /(?<=^|["'])((?:\w{1,32}-){1,4}\w{1,32}|authorization): ((?:basic|bearer|token) [\w.~+/=-]+|(?=[\w.~+/=-]*\d)[\w.~+/=-]{8,})(?=$|["'])/gim
 const multipartField = /; name="([^"]{1,64})"\r?\n\r?\n([^\r\n]+)/g
 const urlPassword = /(?<=:\/\/[^\s/:@]{0,64}:)[^\s/@"']+(?=@)/g
 const bearerToken = new RegExp(`(?<=\\bBearer )[\\w.~+/=-]{${minDistinctiveLength},}`, 'g')
@@ -115,6 +118,8 @@ export function mapTextCredentials(text: string, map: MapCredential): string {
   if (/^\s*[[{]/.test(text) && tryDecode(JSON.parse, text) !== undefined) return mapJson(text, map)
   const mapEnd = (whole: string, name: string, value: string, suffix = ''): string =>
     whole.slice(0, -value.length - suffix.length) + mapValue(name, value, map) + suffix
+  const mapNamedEnd = (whole: string, name: string, value: string): string =>
+    isCredential(name, value) ? mapEnd(whole, name, value) : whole
   return text
     .replace(parameter, (whole, name: string, written: string) => {
       if (!isCredential(name, written) && !credentialParameter.test(name)) return whole
@@ -125,9 +130,8 @@ export function mapTextCredentials(text: string, map: MapCredential): string {
     .replace(assignment, (whole, name: string, quote: string, value: string) =>
       isCredential(name, value) ? mapEnd(whole, name, value, quote) : whole,
     )
-    .replace(multipartField, (whole, name: string, value: string) =>
-      isCredential(name, value) ? mapEnd(whole, name, value) : whole,
-    )
+    .replace(headerLine, mapNamedEnd)
+    .replace(multipartField, mapNamedEnd)
     .replace(urlPassword, (value) => map('password', value))
     .replace(bearerToken, (value) => map('authorization', value))
     .replace(basicLogin, (encoded) =>

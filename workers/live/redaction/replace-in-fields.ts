@@ -13,7 +13,7 @@ interface Field {
 
 /** Matches what precedes the value in `token=a`, `"pass": "a"`, `auth: Bearer a`, and `--key a`. */
 const fieldStart =
-  /(?<![\w-])([\w-]{1,64})(?:\\?["'])?(=|: ?|(?<=--[\w-]+) )(?:\\?["'])?(Bearer |Basic )?(?=([^\s"'\\&,;)\]}]{1,4096}))/g
+  /(?<![\w-])([\w-]{1,64})(?:\\?["'])?(=|: ?|(?<=--[\w-]+) )(?:\\?["'])?(Bearer |Basic |Token )?(?=([^\s"'\\&,;)\]}]{1,4096}))/g
 
 /** Matches the rest of a short string in quotes, which can contain spaces and punctuation. */
 const quotedValue = /(?<=")(?:[^"\\]|\\.){1,64}?(?=\\?")|(?<=')[^']{1,64}(?=')/y
@@ -29,7 +29,8 @@ function replaceFields(
   for (const match of text.matchAll(fieldStart)) {
     if (match.index < copiedUntil) continue
     const [start, name = '', sign, scheme, word = ''] = match
-    const isAssigned = sign === '=' || scheme !== undefined
+    // `Token` can also start a message, as in `auth: Token expired`.
+    const isAssigned = sign === '=' || (scheme !== undefined && scheme !== 'Token ')
     const at = match.index + start.length
     quotedValue.lastIndex = at
     const quoted = quotedValue.exec(text)?.[0]
@@ -43,11 +44,13 @@ function replaceFields(
 }
 
 /**
- * A known secret of any length is replaced under a name that a secret variable could have. A flag
- * or a small number is no secret, even if a variable such as `USE_KEY` has it.
+ * A known secret of any length is replaced under a name that a secret variable could have, or that
+ * has had a secret. A flag or a small number is none, even if a variable such as `USE_KEY` has it.
  */
 export const isNamedCopy = (replacer: CredentialReplacer, name: string, value: string): boolean =>
-  replacer.has(value) && isSecretVariable(name, value) && !/^(t|f|true|false|\d{1,3})$/i.test(value)
+  replacer.has(value) &&
+  (isSecretVariable(name, value) || replacer.names.has(name.toLowerCase())) &&
+  !/^(t|f|true|false|\d{1,3})$/i.test(value)
 
 export const replaceNamedCopies = (replacer: CredentialReplacer, text: string): string =>
   replaceFields(replacer, text, ({ name, value }) =>

@@ -32,6 +32,12 @@ const query = (sql: string, ...params: (string | { bytea: string })[]): UntimedI
 const command = (command: string): UntimedInput => ({ kind: 'data', connection: 1, command })
 const toBinary = (text: string) => ({ bytea: `\\x${Buffer.from(text).toString('hex')}` })
 
+/** Returns a `text[]` in the binary format, with a null after the text. */
+function toBinaryArray(text: string) {
+  const head = [1, 1, 25, 2, 1, text.length].map((it) => it.toString(16).padStart(8, '0'))
+  return { bytea: `\\x${head.join('')}${Buffer.from(text).toString('hex')}ffffffff` }
+}
+
 test.each<[string, (value: string) => UntimedInput]>([
   ['JSON', (it) => query('select $1, $2', 'a', `{"api_key":"${it}"}`)],
   ['a named column', (it) => query('insert into t (a, "token") values (f($1, 2), $2)', 'a', it)],
@@ -41,6 +47,10 @@ test.each<[string, (value: string) => UntimedInput]>([
     'a second row',
     (it) => query(`insert into users values ('a,''', null), ('b', '${it}') returning 'c'`),
   ],
+  ['a line of a header', (it) => query('select', 'a', `GET /\r\nAuthorization: Token ${it}\r\n`)],
+  ['an array', (it) => query('select', 'a', `{"Accept: */*","Authorization: Token ${it}"}`)],
+  ['a binary array', (it) => query('select', 'a', toBinaryArray(`{"token":"${it}"}`))],
+  ['a bytea literal', (it) => query(`select '${toBinary(`{"token":"${it}"}`).bytea}'::bytea`)],
   ['a key of the cache', (it) => command(`SETEX mailer:token 60 ${it}`)],
 ])('replaces a short credential in %s', (_, createInput) => {
   expect(redact(createInput('hunter2'))).toEqual([createInput('placeholder-2')])
@@ -59,6 +69,7 @@ test('keeps ordinary values', () => {
       't',
       'k-1',
     ),
+    query('select', 'a', 'Authorization: declined', 'Authorization: 3 attempts failed'),
     command('SET lock:orders worker-1'),
   ]
   expect(redact(...inputs)).toEqual(inputs)
@@ -159,4 +170,28 @@ test('replaces a short secret in objects and columns that have the name of a var
   expect(
     new RunRedactor({ lab }, variables).redactRun(run as unknown as FinishedRun),
   ).toMatchObject(createRun('placeholder-1', 'placeholder-2'))
+})
+
+function redactRow(settings: (secret: string) => object, row: (secret: string) => string[]): void {
+  const createRun = (secret: string) => ({
+    spec: { lab: { id: 'shop', files: { 'settings.json': JSON.stringify(settings(secret)) } } },
+    done: { shapes: [{ ...shapes[0], columns: ['raw'], rows: [row(secret)] }], changes: [] },
+  })
+  const run = { ...createRun('cron9Xk2pw'), trace: new TraceReader() } as unknown as FinishedRun
+  const redactor = new RunRedactor(run.spec, [['CRON_TOKEN', 'cron9Xk2pw']])
+  expect(redactor.redactRun(run)).toMatchObject(createRun('placeholder-1'))
+}
+
+test('replaces a short secret in the JSON of a bytea column', () => {
+  redactRow(
+    (token) => ({ payload: { token } }),
+    (token) => [toBinary(JSON.stringify({ token })).bytea],
+  )
+})
+
+test('replaces a short secret variable in a header that the settings send', () => {
+  redactRow(
+    (secret) => ({ headers: { 'X-Cron': secret } }),
+    (secret) => [JSON.stringify({ 'x-cron': secret })],
+  )
 })

@@ -7,6 +7,7 @@
  * the lab has issued stays, because the lab must recognize it when the run is repeated.
  */
 import { isUtf8 } from 'node:buffer'
+import type { CredentialReplacer } from '../../../app/analysis/inputs/credential-replacer.ts'
 import type { MapCredential } from '../../../app/analysis/inputs/map-credentials.ts'
 import { labSettingsFile } from '../../../app/model/lab/lab-files.ts'
 import type { UntimedInput } from '../../../app/model/protocol/live-types.ts'
@@ -15,9 +16,14 @@ import type { LiveInput } from '../../../app/model/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import { readBodyBytes } from '../../../app/model/trace/rpc-rows.ts'
 import { CredentialLog, type TextSource } from '../credential-log.ts'
-import { addVariableSecrets, type Variable } from '../declared-secrets.ts'
+import { addVariableSecrets, listSettingsHeaders, type Variable } from '../declared-secrets.ts'
 import { encodeBody } from '../encode-body.ts'
-import { mapParams, replaceInBinary, replaceInLiveInput } from '../replace-in-live-input.ts'
+import {
+  mapParams,
+  mapTextBytes,
+  replaceInBinary,
+  replaceInLiveInput,
+} from '../replace-in-live-input.ts'
 import { TraceCopy } from './copy-trace.ts'
 import {
   type ListColumns,
@@ -57,6 +63,17 @@ const encoders: ((text: string) => string)[] = [
   ...[0, 1, 2].map((offset) => (text: string) => encodeInBase64(text, offset)),
 ]
 
+/** PostgreSQL writes a bytea in hexadecimal, and a program can store JSON in one. */
+const replaceInByteas = (replacer: CredentialReplacer, text: string): string =>
+  text.replace(/(?<=\\x)[\da-f]{16,}/g, (hex) => {
+    if (hex.length % 2 === 1) return hex
+    const replaced = mapTextBytes(Buffer.from(hex, 'hex'), (it) => replacer.replaceInText(it))
+    return replaced?.toString('hex') ?? hex
+  })
+
+const replaceShortCopies = (replacer: CredentialReplacer, text: string): string =>
+  replaceInByteas(replacer, replaceNamedCopies(replacer, text))
+
 export class RunRedactor extends CredentialLog {
   /** The credentials that a column or a key has named. The trace has them without that name. */
   readonly #storedValues = new Set<string>()
@@ -67,8 +84,11 @@ export class RunRedactor extends CredentialLog {
   #changedTexts = 0
 
   constructor(spec: Partial<RunSpec>, variables: Iterable<Variable> = []) {
-    super(spec, { keepsUuids: true, encoders, replaceShortCopies: replaceNamedCopies })
+    super(spec, { keepsUuids: true, encoders, replaceShortCopies })
     addVariableSecrets(variables, (value) => this.replacer.add(value))
+    // A header of any name can have the value of a secret variable.
+    for (const [name, value] of listSettingsHeaders(spec.lab?.files[labSettingsFile] ?? ''))
+      if (this.replacer.has(value)) this.replacer.names.add(name.toLowerCase())
   }
 
   protected override isOwn(firstSource: TextSource | undefined): boolean {
