@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const doctorsByShift: Record<string, string[]> = {
   day: ['ann', 'bob'],
   night: ['eve', 'ian', 'joy', 'kim', 'leo'],

@@ -9,8 +9,6 @@ import {
 } from 'orrery'
 import { customerCount } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
 /** The checks also judge the requests for customers who do not exist. */
 const isCustomerId = (id: number): boolean => Number.isSafeInteger(id) && id >= 1

@@ -12,8 +12,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 /** The signatures of the valid tokens that lab.ts gives to user-1 through user-16. */
 const signatures = [
   '42AJA3Cmp0H3fLlowEBV6_gWrb0QFumfhh9ab2D9GWY',

@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { shortMonthDownShare } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   open: { isValid: ({ body }) => Number.isInteger(body.show) },
 }

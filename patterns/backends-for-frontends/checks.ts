@@ -8,8 +8,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 /** The checks can read the selected fields of these two forms of a query. */
 const productsQuery =
   /^query \(\$id: Int!\) \{ products\(category: \$id\) \{ ((id|name|priceCents|rating|description) )+\} \}$/

@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { queryMs } from './lab.ts'
 
-export const explicitSubjects = true
-
 const productRule: RequestRule = {
   isValid: ({ body }) =>
     typeof body.productId === 'string' &&

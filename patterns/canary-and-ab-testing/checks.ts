@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { countCustomers } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   buy: {
     isValid: ({ body }) =>

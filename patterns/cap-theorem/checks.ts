@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { checkHistory, isOk, listOrders, listRequests, readIds, readSoldOrders } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
 
 export const requestRules: RequestRules = {

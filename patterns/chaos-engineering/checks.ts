@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { servers } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   get: { isValid: ({ body }) => typeof body.page === 'string' },
   run: {

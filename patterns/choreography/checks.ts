@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { type Form, knownSkills } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /candidates': {
     isValid: ({ body }) =>

@@ -18,8 +18,6 @@ import {
   splitId,
 } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isMessageId = (value: unknown): boolean =>
   typeof value === 'string' && /^\d{1,19}$/.test(value)
 

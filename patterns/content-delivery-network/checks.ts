@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const filePath = /^\/static\/(index\.html|logo\.svg|image-([1-9]|1\d|20)\.svg)(\?|$)/
 const changeRule: RequestRule = {
   isValid: ({ path, headers }) =>

@@ -11,8 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && /^.{1,200}$/.test(value)
 
 /** The checks follow only the topic `sql`. */

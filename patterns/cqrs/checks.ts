@@ -13,8 +13,6 @@ import {
 } from 'orrery'
 import { computeSampleRating, finalQueriesMs, firstNewOrder, products } from './lab.ts'
 
-export const explicitSubjects = true
-
 /** The checks also judge the commands that a business rule rejects, if their order exists. */
 function isCommand({ body, knobs }: SentRequest): boolean {
   const { type, user, order, rating, text, expectedVersion } = body

@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { getRetriesMs, validPostalCodes } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isName = (value: unknown): boolean => typeof value === 'string' && /^[\w-]{1,64}$/.test(value)
 const isText = (value: unknown): boolean => typeof value === 'string' && /^.{1,100}$/.test(value)
 

@@ -9,8 +9,6 @@ import {
   sometimes,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   page: { isValid: ({ body }) => typeof body.page === 'string' },
 }

@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const isMobile = (value: unknown): boolean => typeof value === 'string' && /^.{1,32}$/.test(value)
 const isBetween = (value: number, min: number, max: number): boolean =>
   Number.isInteger(value) && value >= min && value <= max

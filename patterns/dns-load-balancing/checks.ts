@@ -8,8 +8,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   open: {
     isValid: ({ body }) =>

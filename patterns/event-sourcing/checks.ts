@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { runStartMs } from './lab.ts'
 
-export const explicitSubjects = true
-
 function isCommand({ body: { id, account, type, amount } }: SentRequest): boolean {
   if (typeof id !== 'string' || typeof account !== 'string') return false
   if (type === 'open') return amount === 0

@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 function isStep({ action, id, text }: Record<string, unknown>): boolean {
   if (action === 'reload') return true
   if (action === 'delete') return typeof id === 'string'

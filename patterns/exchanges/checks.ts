@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { routingCases } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isName = (value: unknown): boolean =>
   typeof value === 'string' && /^[\w.-]{1,64}$/.test(value)
 const isOrder = ({ body }: SentRequest): boolean =>

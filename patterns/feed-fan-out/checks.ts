@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const authors = ['ada', 'bob', 'cyd', 'dan', 'star']
 
 export const requestRules: RequestRules = {

@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   page: { isValid: ({ body }) => /^[1-9]\d{0,8}$/.test(body.id) },
 }

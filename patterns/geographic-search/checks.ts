@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { degreeM } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isPosition = ({ lat, lon }: { lat: number; lon: number }): boolean =>
   [lat, lon].every(Number.isFinite) && Math.abs(lat) <= 85 && Math.abs(lon) <= 180
 const searchRule: RequestRule = {

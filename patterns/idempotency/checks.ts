@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 /** The checks also judge repeated top-ups, and those that the service must reject. */
 const anyTopUp = { isValid: ({ body }: SentRequest) => typeof body.account === 'string' }
 export const requestRules: RequestRules = { 'POST /top-ups': anyTopUp }

@@ -13,8 +13,6 @@ import {
 } from 'orrery'
 import { createSale, historyRoute, type Sale } from './lab.ts'
 
-export const explicitSubjects = true
-
 const numberFilter = /^(customer|product|day|store|region|fromCustomer|toCustomer)=\d{1,9}$/
 const textFilter = /^(status|receipt|fromReceipt|toReceipt)=\w+$/
 const reportRule: RequestRule = {

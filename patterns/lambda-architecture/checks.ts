@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   append: {
     isValid: ({ body }) => typeof body.id === 'string' && typeof body.viewer === 'string',

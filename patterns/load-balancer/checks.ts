@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 /** The balancer must also forward the requests that a server rejects. */
 export const requestRules: RequestRules = {}
 

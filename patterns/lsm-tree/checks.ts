@@ -1,7 +1,5 @@
 import { always, type CallView, compare, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   put: { isValid: ({ body }) => typeof body.key === 'string' && Number.isFinite(body.value) },
   delete: { isValid: ({ body }) => typeof body.key === 'string' && body.value === undefined },

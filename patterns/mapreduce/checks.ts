@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 function isJob({ body, knobs }: SentRequest): boolean {
   const isWord = (word: string) =>
     body.program === 'coins' ? word in cents : /^[a-z]+$/.test(word)

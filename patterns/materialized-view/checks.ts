@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { courseCount, initialStars, refreshMs, topics } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isBetween = (value: number, min: number, max = 2 ** 31 - 1): boolean =>
   Number.isInteger(value) && value >= min && value <= max
 const hasReviewId = (path: string): boolean => isBetween(Number(path.split(/[/?]/)[2]), 1)

@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { teams } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   search: { isValid: ({ body }) => typeof body.word === 'string' },
   checkout: {

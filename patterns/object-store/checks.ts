@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   line: {
     isValid: ({ body }) => body.text.startsWith(`${body.id} `) && body.text.endsWith('\n'),

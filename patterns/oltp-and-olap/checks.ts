@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { analystStartMs, diskReplacedMs, initialAge } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isBetween = (value: number, min: number, max = 2 ** 31 - 1): boolean =>
   Number.isInteger(value) && value >= min && value <= max
 const hasIdAndAge = ({ body }: SentRequest): boolean =>

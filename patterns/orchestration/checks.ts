@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import type { SignUp } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
 
 export const requestRules: RequestRules = {

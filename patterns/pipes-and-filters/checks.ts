@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { copyrightedAudio } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /videos': {
     isValid: ({ body }) =>

@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'GET /prices/:item': { isValid: ({ headers }) => Boolean(headers['x-api-key']) },
   'POST /orders': {

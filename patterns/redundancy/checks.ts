@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { priceCpuMs } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   sell: {
     isValid: ({ body }) => typeof body.buyer === 'string' && body.buyer !== '',

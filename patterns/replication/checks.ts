@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   visit: { isValid: ({ body }) => typeof body.id === 'string' && typeof body.address === 'string' },
   // The checks know the sample orders, but not which log positions exist.

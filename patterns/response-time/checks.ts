@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 /** The report counts failures, so the checks also judge invalid requests. */
 export const requestRules: RequestRules = {}
 

@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { catalog } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /orders': {
     isValid: ({ body }) => typeof body.id === 'string' && typeof body.item === 'string',

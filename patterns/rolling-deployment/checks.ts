@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const isUserId = (user: number): boolean => Number.isInteger(user) && user >= 1 && user < 2 ** 31
 
 export const requestRules: RequestRules = {

@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const isBetween = (value: number, min: number, max = 2 ** 31 - 1): boolean =>
   Number.isInteger(value) && value >= min && value <= max
 const hasMovieFields = ({ body }: SentRequest): boolean =>

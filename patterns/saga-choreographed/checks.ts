@@ -11,8 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const customers = ['c-1', 'c-2', 'c-3', 'reseller', 'low-balance']
 const isName = (value: unknown): boolean => typeof value === 'string' && /^[\w-]{1,64}$/.test(value)
 

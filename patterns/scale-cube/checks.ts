@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { shops, spike, splitServices } from './lab.ts'
 
-export const explicitSubjects = true
-
 const hasShopAndProduct = ({ body }: SentRequest): boolean =>
   shops.includes(body.shop) && typeof body.product === 'string'
 

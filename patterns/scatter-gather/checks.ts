@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const readParameter = (path: string, name: string): string | null =>
   new URLSearchParams(path.split('?')[1]).get(name)
 

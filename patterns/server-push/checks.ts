@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { users } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   send: {
     isValid: ({ body }) =>

@@ -1,7 +1,5 @@
 import { always, type CallView, compare, type RequestRules, type Run, sometimes } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   // The checks also judge an order whose SKU is null, which must fail.
   order: {

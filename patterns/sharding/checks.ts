@@ -10,8 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
 const isDay = (day: string): boolean => new Date(day).toISOString().slice(0, 10) === day
 

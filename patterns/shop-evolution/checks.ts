@@ -12,8 +12,6 @@ import {
 } from 'orrery'
 import { getLoadMs, getStartMs, shards, statementMs } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== ''
 
 export const requestRules: RequestRules = {

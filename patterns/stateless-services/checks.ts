@@ -9,8 +9,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const tamperings = ['edited tier', 'removed signature', 'malformed', 'expired', 'signed out']
 const hasShopperAndProduct = ({ body }: SentRequest): boolean =>
   typeof body.shopper === 'string' &&

@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { customerCount } from './lab.ts'
 
-export const explicitSubjects = true
-
 const hasCustomerId = (path: string, maxId: number): boolean =>
   Number(/^\/addresses\/([1-9]\d*)$/.exec(path)?.[1]) <= maxId
 

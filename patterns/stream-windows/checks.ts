@@ -11,8 +11,6 @@ import {
 } from 'orrery'
 import { type EventLog, findSpikesOverLimit, readLog, readMessageIds, sizeMs } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isName = (value: unknown): boolean =>
   typeof value === 'string' && value !== '' && value.length <= 200
 

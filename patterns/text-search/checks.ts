@@ -8,8 +8,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   search: { isValid: ({ body }) => typeof body.query === 'string' },
   saveProduct: {

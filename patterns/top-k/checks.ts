@@ -1,8 +1,6 @@
 import { always, type CallView, compare, type RequestRules, type Run, type Witness } from 'orrery'
 import { memoryKb } from './lab.ts'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   record: { isValid: ({ body }) => body.tags.every((tag: unknown) => typeof tag === 'string') },
   count: { isValid: ({ body }) => typeof body.tag === 'string' },

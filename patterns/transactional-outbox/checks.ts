@@ -11,8 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /orders': {
     isValid: ({ body }) =>

@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { accounts, banks, openingBalance } from './lab.ts'
 
-export const explicitSubjects = true
-
 const isName = (value: unknown): boolean => typeof value === 'string' && /^[\w-]{1,64}$/.test(value)
 const isAmount = (amount: number): boolean =>
   Number.isInteger(amount) && Math.abs(amount) <= 1_000_000

@@ -11,8 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 
-export const explicitSubjects = true
-
 const maxPeriodMs = 30 * 86_400_000
 const hasText = (...values: unknown[]): boolean => values.every((it) => typeof it === 'string')
 /** The checks compare times as text, so they need the format that the services store. */

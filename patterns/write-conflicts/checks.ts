@@ -10,8 +10,6 @@ import {
 } from 'orrery'
 import { formatOperation, formatValue, type Operation, type Value } from './lab.ts'
 
-export const explicitSubjects = true
-
 function isOperation(
   key: string,
   { action, item, amount = Number.NaN, address }: Operation,

@@ -137,10 +137,13 @@ test('a curve shows what the check has counted, whatever its message says', asyn
   expect(tellStory(done, { event: witness.event, because }).curve).toBeNull()
 })
 
-test('a lab with explicit subjects has the same history for any message', async () => {
+test.each([
+  ['a lab', ''],
+  ['a stored lab with the former option', 'export const explicitSubjects = true'],
+])('%s has the same history for any message', async (_, option) => {
   const { id, files } = readOutboxLab()
   const checks = `import { always } from 'orrery'
-export const explicitSubjects = true
+${option}
 export default [
   always('a', () => ({ because: 'o-502 is wrong', subject: 'o-505' })),
   always('b', () => ({ because: 'o-502 is wrong', subject: ['o-505', undefined, 'o-504'] })),
@@ -167,7 +170,7 @@ test('without evidence, any sentence that cites the same values has the same his
     ['o-505 has no shipments; expected 1', 'Expected the broker to publish o-505 once.'],
     ['o-505 is missing after o-504', 'Although shipping has processed o-504, it lacks o-505.'],
   ]
-  for (const witness of [{ ...toStoryWitness(check), terms: undefined }, { event }, { event: 0 }])
+  for (const witness of [toStoryWitness(check), { event }, { event: 0 }])
     for (const [first, second] of wordings) {
       const story = tellStory(done, { ...witness, because: first! })
       expect(story.rows.length).toBeGreaterThan(1)

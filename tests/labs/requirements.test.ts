@@ -1,4 +1,4 @@
-/** A shipped lab identifies requirements and subjects by data, never by the text of a message. */
+/** A shipped lab declares every requirement ID that its witnesses name, and no other. */
 
 import { expect, test } from 'vitest'
 import { listSystemNames, selectSystemFiles } from '../../app/model/lab/exercise-systems.ts'
@@ -30,8 +30,6 @@ const definitions = [...selectedLabIds, '_template'].flatMap((id) => {
 })
 
 test.each(definitions)('%s: names its requirements by ID', (_name, files) => {
-  const flag = 'export const explicitSubjects = true'
-  expect(files['checks.ts']?.includes(flag), `Add "${flag}" to checks.ts.`).toBe(true)
   const nodes = ['checks.ts', 'exercises.ts'].flatMap((file) => [
     ...walkSyntaxTree(parseRepositoryFile(file, files[file]!).program),
   ])

@@ -75,8 +75,19 @@ function findLastRequest({ trace, index }: Evidence): Step | undefined {
   return isEnd && index.isClient(step.from) ? step : undefined
 }
 
+/**
+ * The history of a lab's check never depends on its message. Only the messages that Orrery writes
+ * itself, for a challenge or for an error, are searched for keys.
+ */
+function declareTerms({ client }: StoryRun, witness: StoryWitness): StoryWitness {
+  const { terms, checkId, subject } = witness
+  if (terms !== undefined || checkId === undefined || client !== undefined) return witness
+  return { ...witness, terms: { keys: subject ? [subject] : [], values: [] } }
+}
+
 /** Returns null if the run has no steps. */
-export function findFocus(run: StoryRun, witness: StoryWitness, message: string): Focus | null {
+export function findFocus(run: StoryRun, given: StoryWitness, message: string): Focus | null {
+  const witness = declareTerms(run, given)
   const { trace } = run
   const event = witness.event > 0 ? Math.min(witness.event, trace.count) : trace.count
   const index = collectSteps(run, event)

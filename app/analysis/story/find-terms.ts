@@ -140,7 +140,7 @@ function findDeclaredTerms(
   }
 }
 
-/** Challenges and some custom labs cite their keys and values only in a message. */
+/** A challenge's judge and the engine's errors cite their keys and values only in a message. */
 function findTermsInMessage(
   trace: TraceReader,
   index: StepIndex,

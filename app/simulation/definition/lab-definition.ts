@@ -49,8 +49,6 @@ export interface LabDefinition {
    * true.
    */
   readonly mayReadMetrics: boolean
-  /** Whether `checks.ts` exports `explicitSubjects`, so that histories ignore failure messages. */
-  readonly hasExplicitSubjects?: boolean
   /** Undefined if `checks.ts` declares nothing about the user's inputs. */
   readonly requestRules?: RequestRules | undefined
 }

@@ -109,12 +109,11 @@ export function defineLab(
     }
     // A check in exercises.ts can call functions of checks.ts, but patches contain no checks.
     const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
-    const hasExplicitSubjects = evaluated['checks.ts']?.explicitSubjects === true
     const created = createLabDefinition(id, exports, checkSources.join('\n'))
     const requestRules = evaluated['checks.ts']?.requestRules as RequestRules | undefined
     const problem = findInputRuleProblem(requestRules, created.checks)
     if (problem !== undefined) throw new LabError(`${id}/checks.ts`, problem)
-    return Object.assign(definition, created, { hasExplicitSubjects, requestRules })
+    return Object.assign(definition, created, { requestRules })
   } catch (error) {
     return convertLabErrorToProblem(error, currentFile)
   } finally {

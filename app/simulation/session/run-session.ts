@@ -57,10 +57,7 @@ import type {
 } from '../engine/simulation-config.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { locateLine, setModuleLines } from '../engine/source-locations.ts'
-import {
-  declareWitnessTerms,
-  formatTraceTruncationPoint,
-} from '../judging/checks/evaluate-check.ts'
+import { formatTraceTruncationPoint } from '../judging/checks/evaluate-check.ts'
 import type { DataBeyondTruncatedTrace } from '../judging/checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from '../judging/checks/run-view.ts'
 import { tallyRequests } from '../judging/exercise/failed-requests.ts'
@@ -534,12 +531,7 @@ export class RunSession {
         const result = programChecks
           ? programChecks.evaluate(check, this.reader(), evaluate)
           : evaluate(check)
-        if (result === null) return []
-        const { hasExplicitSubjects } = this.#input.definition
-        return {
-          id: getCheckId(check),
-          ...(hasExplicitSubjects ? declareWitnessTerms(result) : result),
-        }
+        return result === null ? [] : { id: getCheckId(check), ...result }
       }),
       ...judged.recordCheckReads(checks),
       metrics,

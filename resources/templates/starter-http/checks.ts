@@ -30,6 +30,7 @@ function findDuplicateCharges(run: Run): Witness[] {
     .filter(({ amounts }) => amounts.length > 1)
     .map(({ event, id, amounts }) => ({
       event,
+      subject: id,
       because: `${id} was charged ${amounts.length} times`,
     }))
 }
@@ -41,6 +42,7 @@ function findMissingCharges(run: Run): Witness[] {
     )
     .map(({ event, id, amounts, amountCents }) => ({
       event,
+      subject: id,
       because: `${id} was charged ${amounts[0] ?? 0} cents, not ${amountCents}`,
     }))
 }
@@ -50,6 +52,7 @@ function findFailedOrders(run: Run): Witness[] {
     .filter(({ isConfirmed }) => !isConfirmed)
     .map(({ event, id, status }) => ({
       event,
+      subject: id,
       because: `${id} got ${status ?? 'no response'} instead of a 2xx status`,
     }))
 }

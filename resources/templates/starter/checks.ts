@@ -20,7 +20,8 @@ function listCharges(run: Run, orderId: string) {
 function findDuplicateCharges(run: Run): Witness[] {
   return run.requests().flatMap(({ event, payload }) => {
     const count = listCharges(run, payload.id).length
-    return count > 1 ? { event, because: `${payload.id} was charged ${count} times` } : []
+    if (count <= 1) return []
+    return { event, subject: payload.id, because: `${payload.id} was charged ${count} times` }
   })
 }
 
@@ -28,7 +29,8 @@ function findMissingCharges(run: Run): Witness[] {
   return run.requests().flatMap(({ event, outcome, payload: { id, amountCents } }) => {
     const amounts = listCharges(run, id).map((row) => row.amount_cents)
     if (outcome !== 'ok' || amounts.includes(amountCents)) return []
-    return { event, because: `${id} was charged ${amounts[0] ?? 0} cents, not ${amountCents}` }
+    const because = `${id} was charged ${amounts[0] ?? 0} cents, not ${amountCents}`
+    return { event, subject: id, because }
   })
 }
 
@@ -38,6 +40,7 @@ function findFailedOrders(run: Run): Witness[] {
     .filter(({ outcome }) => outcome !== 'ok')
     .map(({ event, outcome, payload }) => ({
       event,
+      subject: payload.id,
       because: `the outcome of ${payload.id} is "${outcome}" instead of "ok"`,
     }))
 }

@@ -180,14 +180,6 @@ function copyTexts(texts: unknown): string[] {
   return [...new Set([texts].flat().filter(isUsable).map(String))].slice(0, maxTexts)
 }
 
-/** Keeps a history from looking for keys and values in the message. */
-export function declareWitnessTerms(result: CheckResult): CheckResult {
-  const { witness } = result
-  if (witness === null || witness.terms !== undefined) return result
-  const keys = witness.subject ? [witness.subject] : []
-  return { ...result, witness: { ...witness, terms: { keys, values: [] } } }
-}
-
 function copyEvents(events: unknown, lastEvent: number): number[] {
   const numbers = Array.isArray(events) ? Array.from(events, Number) : []
   return numbers.filter((event) => Number.isInteger(event) && event > 0 && event <= lastEvent)

@@ -1,7 +1,5 @@
 import { always, type CallView, evidence, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 const productPath = /^\/products\/\d{1,9}$/
 
 export const requestRules: RequestRules = {

@@ -1,7 +1,5 @@
 import { always, evidence, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   open: {
     isValid: ({ body }) =>

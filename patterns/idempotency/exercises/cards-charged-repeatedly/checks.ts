@@ -1,7 +1,5 @@
 import { type CallView, eventually, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /usage': {
     isValid: ({ body }) =>

@@ -1,7 +1,5 @@
 import { always, type CallView, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {
   'POST /posts': {
     isValid: ({ body }) =>

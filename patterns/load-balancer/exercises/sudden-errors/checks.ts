@@ -1,7 +1,5 @@
 import { always, atMost, type RequestRules, type Run, type Witness } from 'orrery'
 
-export const explicitSubjects = true
-
 export const requestRules: RequestRules = {}
 
 export function findFailedVisits(run: Run): Witness[] {
