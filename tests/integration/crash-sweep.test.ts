@@ -1,6 +1,8 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
+import { type Replay, replayToRunSpec } from '../../app/analysis/replay/replay-format.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/judging/sweep/sampling.ts'
@@ -85,6 +87,46 @@ test('crashes at SDK calls miss that instance, and the result says so', async ()
     'shop#2': 50,
   })
 }, 120_000)
+
+/** The shop has one instance at the start and at the end, and a second one in between. */
+const scaledFiles = {
+  'lab.ts': `import { constant, lab, scenario } from 'orrery'
+    const load = [constant({ to: 'shop', method: 'buy', rate: 10, count: 6 })]
+    export default lab({
+      services: { shop: {}, scaler: {} },
+      scenarios: { lamps: scenario({ title: 'Lamps', about: 'A test.', endMs: 2_000, load }) },
+    })`,
+  'checks.ts': `import { always } from 'orrery'
+    export default [always('nothing crashes', (run) =>
+      run.events('crash').map(({ instance }) => ({ because: instance })))]`,
+  'services/shop.ts': `import { handle, sleep } from 'orrery'
+    handle('buy', () => sleep(1))`,
+  'services/scaler.ts': `import { platform, sleep } from 'orrery'
+    void platform.start('shop').then((name) => sleep(300).then(() => platform.stop(name)))`,
+}
+
+test.each(['calls', 'all'] as const)(
+  'a sweep of %s numbers the first instance if the service ever had a second one',
+  async (crashes) => {
+    const base = { ...stockInMemory, lab: { id: 'shop', files: scaledFiles } }
+    const { coverage } = await sweep(base, { crashes, services: ['shop'], max: 2 })
+    const targets = Object.keys(runsByTarget(coverage))
+    expect(targets.filter((name) => name.startsWith('shop'))).toEqual(['shop#1', 'shop#2'])
+  },
+)
+
+test('a stored replay keeps a crash target without a number', async () => {
+  const faults = [{ kind: 'crash', target: 'shop', when: { side: 'after', call: 1 } }]
+  const settings = { lab: 'shop', variant: 'pattern', scenario: 'lamps', seed: 1, faults }
+  const outcome = { shipped: '0'.repeat(16), fingerprint: 'f'.repeat(64), events: 3 }
+  const stored = { orrery: 1, simulation: 10, knobs: {}, ...settings, ...outcome }
+  const replay = parseReplay(JSON.stringify(stored)) as Replay
+  expect(replay).toMatchObject({ faults })
+  const spec = replayToRunSpec(replay, { id: 'shop', files: scaledFiles }) as RunSpec
+  const done = await supervisor.run(spec).done
+  expect(done.faults).toEqual(faults)
+  expect(done.result.checks).toMatchObject([{ count: 1, witness: { because: 'shop' } }])
+})
 
 test('a limited sweep is spread over instances, databases, and the broker', async () => {
   const base = shipped('transactional-outbox', 'crash-between')

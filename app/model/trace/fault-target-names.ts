@@ -60,11 +60,9 @@ export function isSeparatedByPartition(
 
 /** Returns a target name that matches only this instance among the lanes of a run. */
 export function getUniqueFaultTargetName(
-  { name, service }: NamedLane,
-  lanes: readonly NamedLane[],
+  { name, service }: Pick<TraceLane, 'name' | 'service'>,
+  lanes: readonly Pick<TraceLane, 'name'>[],
 ): string {
   const isFirst = name === service && lanes.some((lane) => lane.name === `${service}#2`)
   return isFirst ? `${name}#1` : name
 }
-
-type NamedLane = Pick<TraceLane, 'name' | 'service'>

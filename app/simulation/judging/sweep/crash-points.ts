@@ -2,6 +2,7 @@
 
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
 import { groupBy } from '../../../model/trace/collections.ts'
+import { getUniqueFaultTargetName } from '../../../model/trace/fault-target-names.ts'
 import type { CrashPointSite } from '../../engine/faults/crash.ts'
 import type { Replica } from '../../engine/instances/instance.ts'
 
@@ -12,14 +13,6 @@ export const sweepCrashRestartDelayMs = 300
 export function planCrashesAtCalls(target: string, { calls }: Replica): (readonly Fault[])[] {
   return Array.from({ length: calls }, (_, index) => planCrashesAround(target, index + 1)).flat()
 }
-
-/**
- * Names an instance for grading and for `crashes: 'calls'`. A first instance without a number gets
- * `#1` only if its service still has several instances at the end of the run. Released exercises
- * were graded with this rule, so it must not change.
- */
-export const getLegacyCrashTargetName = ({ name, service }: Replica): string =>
-  name === service.name && service.replicas.length > 1 ? `${name}#1` : name
 
 const planCrashesAround = (target: string, call: number) =>
   (['before', 'after'] as const).map((side): readonly Fault[] => {
@@ -40,8 +33,9 @@ export function planCrashesAtCallSites(sites: readonly CrashPointSite[]): (reado
   )
   return [...callsBySite.values()].flatMap((calls) => {
     const chosen = new Set([calls[0]!, calls[calls.length >> 1]!])
-    return [...chosen].flatMap(({ replica, call }) =>
-      planCrashesAround(getLegacyCrashTargetName(replica), call),
-    )
+    return [...chosen].flatMap(({ replica: { name, service }, call }) => {
+      const target = getUniqueFaultTargetName({ name, service: service.name }, service.allReplicas)
+      return planCrashesAround(target, call)
+    })
   })
 }

@@ -13,11 +13,7 @@ import { EventKind, terminatesInstance, traceChunkRows } from '../../../model/tr
 import { isBrokerTarget } from '../../engine/faults/broker-outage.ts'
 import type { Replica } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
-import {
-  getLegacyCrashTargetName,
-  planCrashesAtCalls,
-  sweepCrashRestartDelayMs,
-} from './crash-points.ts'
+import { planCrashesAtCalls, sweepCrashRestartDelayMs } from './crash-points.ts'
 import { listSelectedDatabases } from './selected-databases.ts'
 
 /** A component and its crash points. */
@@ -70,9 +66,7 @@ export function findCrashTargets(
 
   const replicas = [...sim.deployment.replicas.values()]
   for (const replica of replicas) {
-    const target = callsOnly
-      ? getLegacyCrashTargetName(replica)
-      : getUniqueFaultTargetName(lanes[replica.lane]!, lanes)
+    const target = getUniqueFaultTargetName(lanes[replica.lane]!, lanes)
     const plans = planCrashesAtCalls(target, replica)
     const points = callsOnly ? [] : instancePoints(activity[replica.lane]!, sim.endUs)
     if (!isSelected(replica.service.name)) exclude(target, 'not-selected')
