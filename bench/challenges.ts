@@ -50,7 +50,7 @@ async function measureInApp(page: Page): Promise<Sample> {
   const practice = { scenario: 'peak', seed: 1, knobs: {}, faults: [], history: true }
   const [method, params] = board
     ? ['previewDesign', { challenge, stage: 3, board: JSON.parse(board) }]
-    : ['startRun', { lab: `challenge-${challenge}`, variant: 'mine', code, ...practice }]
+    : ['startRun', { lab: `challenge-${challenge}`, variant: 'pattern', code, ...practice }]
   const preview = await timeCall(page, method, params, /"error":null/)
   // The app remembers the result of an identical preview.
   const repeated: number[] = []

@@ -17,7 +17,6 @@ export const sweepMethods = {
     params: z.strictObject({
       ...runRequestFields,
       ...sourceWorkspaceField,
-      /** If this exercise declares `editable`, the variant `mine` is its answer. */
       exercise: exerciseIdSchema.optional(),
       mode: z.enum(['seeds', 'crash-points', 'messages', 'orders', 'mix', 'clocks', 'comparisons']),
       seeds: largeCount,

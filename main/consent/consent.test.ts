@@ -1,5 +1,6 @@
 // @module-tag slow
 /** Checks consent through the contract, by watching everything that is sent to a lab process. */
+
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
@@ -11,6 +12,7 @@ import {
   startTestOrrery,
   type TestOrrery,
 } from '../../tests/fixtures/test-backend.ts'
+import { readSavedCode } from '../../tests/support/saved-code.ts'
 import { writeFiles } from '../../tests/support/temporary-files.ts'
 import { getConsentRecordsPath } from '../../workers/consent-records.ts'
 import { getResourcePath } from '../../workers/content-paths.ts'
@@ -19,6 +21,7 @@ import { type OrreryBackend, startBackend } from '../start-backend.ts'
 const foreign = "console.log('FOREIGN')"
 const consentFailure = { code: 'consent' }
 const schedule = { variant: 'pattern', scenario: 'calm', seed: 1, knobs: {}, faults: [] }
+const userVariant = { variant: 'mine', workspace: 'variant:pattern' } as const
 const lab = 'outbox'
 const at = '2026-01-01T00:00:00.000Z'
 
@@ -222,7 +225,7 @@ describe('replays, history, and cards', () => {
     await client.readReplay({ text: replayText(foreign) })
     await client.saveFile({ lab, file: 'order.ts', text: foreign })
     await client.saveFile({ lab, file: 'order.ts', text: `${foreign};` })
-    await expectBlocked({ variant: 'mine' })
+    await expectBlocked(await readSavedCode(client, lab))
   })
 
   test('the lab definition in an imported card needs approval', async () => {
@@ -246,11 +249,11 @@ describe('imported workspace files', () => {
     await start()
     await importFiles(imported)
     expect(await client.openLab({ lab })).toMatchObject({ needsConsent: true })
-    await expectBlocked({ variant: 'mine' })
-    await expectBlocked({ variant: 'mine', code: { [file]: `${foreign} ` } })
+    await expectBlocked(await readSavedCode(client, lab))
+    await expectBlocked({ ...userVariant, code: { [file]: `${foreign} ` } })
     await client.saveFile({ lab, file, text: `${foreign};` })
     await restart(() => write({ 'workspace/outbox/order.ts': `${foreign};;` }))
-    await expectBlocked({ variant: 'mine' })
+    await expectBlocked(await readSavedCode(client, lab))
     await expect(client.copyLab({ lab })).rejects.toMatchObject(consentFailure)
     await client.readReplay({ text: replayText(`${foreign};;`) })
     await expectBlocked({ code: { [file]: `${foreign};;` } })
@@ -261,7 +264,7 @@ describe('imported workspace files', () => {
 
     await approve({ lab })
     write({ 'workspace/outbox/order.ts': `${foreign} // edited after the approval` })
-    await run({ variant: 'mine' })
+    await run(await readSavedCode(client, lab))
     expect(wasSent('edited after the approval')).toBe(true)
   })
 
@@ -271,7 +274,7 @@ describe('imported workspace files', () => {
     const { files } = await client.reviewCode({ lab })
     await importFiles({ 'workspace/outbox/order.ts': `${foreign};` })
     await client.approveCode({ lab, hashes: files.map(({ hash }) => hash) })
-    await expectBlocked({ variant: 'mine' })
+    await expectBlocked(await readSavedCode(client, lab))
   })
 
   test('undoing a discard leaves them pending, and new code in their place is trusted', async () => {
@@ -279,10 +282,10 @@ describe('imported workspace files', () => {
     await importFiles(imported)
     const { removed } = await client.resetFile({ lab, file })
     await client.saveFile({ lab, file, text: removed[file]! })
-    await expectBlocked({ variant: 'mine' })
+    await expectBlocked(await readSavedCode(client, lab))
     await client.resetFile({ lab, file })
     await client.saveFile({ lab, file, text: '// typed' })
-    await run({ variant: 'mine' })
+    await run(await readSavedCode(client, lab))
     expect(wasSent('// typed')).toBe(true)
   })
 
@@ -376,7 +379,7 @@ describe('imported labs', () => {
 
 describe('a data folder without a consent folder', () => {
   const code = { 'order.ts': `${foreign} // card` }
-  const places = [{ lab: 'my-outbox' }, { variant: 'mine' }, { code }]
+  const places = [{ lab: 'my-outbox' }, userVariant, { code }]
   const isAsking = async () => (await client.hasUnconfirmedCode({})).isUnconfirmed
 
   test.each([true, false])('asks until it is told whether the code is own: %s', async (isOwn) => {
@@ -423,11 +426,11 @@ describe('consent records', () => {
     await run()
     expect(await notice).toMatchObject({ message: expect.stringContaining('missing or damaged') })
     await restart()
-    for (const params of [{ lab: 'my-outbox' }, { variant: 'mine' }, { code }]) {
+    for (const params of [{ lab: 'my-outbox' }, userVariant, { code }]) {
       await expectBlocked(params)
     }
     await approve({ lab })
-    await run({ variant: 'mine' })
+    await run(await readSavedCode(client, lab))
   })
 
   test('does not allow reading or importing the records as a data file', async () => {
@@ -485,9 +488,9 @@ describe('modules', () => {
     await importExport({ [`workspace/${lab}/${file}`]: foreign })
     await client.saveFile({ lab, file, text: `${foreign}\n// edited` })
     expect((await client.openLab({ lab })).needsConsent).toBe(true)
-    await expectBlocked({ variant: 'mine' })
+    await expectBlocked(await readSavedCode(client, lab))
     await approve({ lab })
-    await run({ variant: 'mine' })
+    await run(await readSavedCode(client, lab))
     expect(wasSent('FOREIGN')).toBe(true)
   })
 

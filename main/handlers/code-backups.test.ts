@@ -1,11 +1,13 @@
 // @module-tag slow
 /** Checks through the contract that no reset and no restore loses code. */
+
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { createFakeLabProcess, startTestOrrery } from '../../tests/fixtures/test-backend.ts'
+import { readSavedCode } from '../../tests/support/saved-code.ts'
 import { startBackend } from '../start-backend.ts'
 import { createDataExport } from '../transfer/data-export.ts'
 
@@ -35,10 +37,10 @@ async function restoreLatest(client: ApiClient, id = lab): Promise<string | null
 
 const readEdits = async (client: ApiClient) => (await client.openLab({ lab })).edits
 
-const run = (client: ApiClient, id = lab) =>
+const run = async (client: ApiClient, id = lab) =>
   client.startRun({
     lab: id,
-    variant: 'mine',
+    ...(await readSavedCode(client, id)),
     scenario: 'calm',
     seed: 1,
     knobs: {},

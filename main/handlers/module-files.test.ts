@@ -1,4 +1,5 @@
 /** Checks through the contract that the main process handles modules like service files. */
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, test } from 'vitest'
@@ -7,12 +8,13 @@ import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
 import { startTestOrrery, type TestOrrery } from '../../tests/fixtures/test-backend.ts'
+import { readSavedCode } from '../../tests/support/saved-code.ts'
 import { listDataFiles } from '../transfer/data-export.ts'
 
 const lab = 'outbox'
 const file = 'lib/retry.ts'
 const stored = `workspace/${lab}/${file}`
-const schedule = { variant: 'mine', scenario: 'calm', seed: 1, knobs: {}, faults: [] }
+const schedule = { variant: 'pattern', scenario: 'calm', seed: 1, knobs: {}, faults: [] }
 
 let orrery: TestOrrery
 let client: ApiClient
@@ -80,7 +82,8 @@ test('a replay, the history, and a card keep the modules of their run', async ()
   start({ [stored]: '// retry' })
   const code = { [file]: '// retry' }
   const done = new Promise<RunDoneReport>((resolve) => client.on('done', resolve))
-  const { run } = await client.startRun({ lab, ...schedule, history: false })
+  const saved = await readSavedCode(client, lab)
+  const { run } = await client.startRun({ lab, ...schedule, ...saved, history: false })
   // The fake lab process returns the code that it received.
   expect((await done).result.tables.order?.code).toEqual([code])
   await client.keepPastRun({ run, title: 'A run', verdict: '', failed: false })

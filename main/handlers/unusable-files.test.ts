@@ -75,7 +75,7 @@ test('a text that is too long is reported with its name and the limit', async ()
   const file = 'lib/big.ts'
   const run = {
     lab,
-    variant: 'mine',
+    variant: 'pattern',
     scenario: 'calm',
     seed: 1,
     knobs: {},

@@ -1,4 +1,5 @@
 /** Design challenges through the contract: storage, runs, submissions, imports, and consent. */
+
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -21,6 +22,7 @@ import { readChallenges } from '../../workers/read-challenges.ts'
 import { samplePartialBoards } from '../challenges/draw-board.ts'
 import { storedLimiter } from '../own-systems/prompt-designs.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { readSavedCode } from '../support/saved-code.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -33,7 +35,7 @@ const definition = readChallenges(patternsFolder).find(({ id }) => id === challe
 const reference = getReferenceDesign(definition, 1)
 const design = { ...reference, 'api.ts': `${reference['api.ts']}// My design.\n` }
 const estimate = { ...firstStage, cores: 0.2, databases: 0.3, bill: 50 }
-const practice = { lab, variant: 'mine', scenario: 'basic', seed: 1, knobs: {}, faults: [] }
+const practice = { lab, scenario: 'basic', seed: 1, knobs: {}, faults: [] }
 const consentFailure = { code: 'consent' }
 
 function openApp(dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-designs-'))) {
@@ -61,7 +63,8 @@ function openApp(dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-designs
         Object.entries(files).map(([file, text]) => client.saveFile({ lab, file, text })),
       ),
     run: async (params: Partial<ApiParams<'startRun'>> = {}) => {
-      const request = { ...practice, history: false, ...params }
+      const saved = await readSavedCode(client, params.lab ?? lab)
+      const request = { ...practice, ...saved, history: false, ...params }
       return (await Promise.all([next('done'), client.startRun(request)]))[0]
     },
     approve: async (params: ApiParams<'reviewCode'>) => {

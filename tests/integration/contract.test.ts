@@ -68,6 +68,7 @@ function next<E extends ApiEventName>(
 const run = {
   lab: 'outbox',
   variant: 'mine',
+  workspace: 'variant:pattern',
   scenario: 'steady',
   seed: 7,
   knobs: { rate: 5, policy: 'random' },
@@ -145,9 +146,11 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     const lab = await client.openLab({ lab: 'outbox' })
     expect([lab.edits, lab.summary.edited]).toEqual([{ 'order.ts': '// mine ✓' }, true])
     const done = next(client, 'done')
+    await expect(client.startRun({ ...run, workspace: undefined })).rejects.toThrow('a workspace')
+    // A run has the code of its request, to which the saved edits are not added.
     await client.startRun({ ...run, code: { 'relay.ts': '// unsaved' } })
     expect((await done).result.tables.order).toEqual({
-      code: [{ 'order.ts': '// mine ✓', 'relay.ts': '// unsaved' }],
+      code: [{ 'relay.ts': '// unsaved' }],
       faults: [run.faults],
     })
     const { removed } = await client.resetFile({ lab: 'outbox' })

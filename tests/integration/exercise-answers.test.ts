@@ -11,6 +11,7 @@ import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
 import { adoptDataFolder } from '../support/adopt-data-folder.ts'
+import { readSavedCode } from '../support/saved-code.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
@@ -20,7 +21,7 @@ const large = { lab, exercise: 'Charge/large' }
 const file = 'shop.ts'
 const solution = createShop(chargeOrder, '// My answer.')
 const startingShop = createShop('// Charge here.')
-const schedule = { variant: 'mine', scenario: 'small', seed: 1, knobs: {}, faults: [] }
+const schedule = { scenario: 'small', seed: 1, knobs: {}, faults: [] }
 
 const root = createSuiteFolder('orrery-answers-')
 beforeAll(() => writeFiles(path.join(root, 'patterns', lab), createPaymentLabFolder()))
@@ -52,7 +53,8 @@ function openApp(files: Readonly<Record<string, string>> = {}) {
       return verdict
     },
     run: async (params: Partial<ApiParams<'startRun'>>) => {
-      const request = { lab, ...schedule, history: false, ...params }
+      const saved = await readSavedCode(client, lab, params.exercise)
+      const request = { lab, ...schedule, ...saved, history: false, ...params }
       return (await Promise.all([next('done'), client.startRun(request)]))[0]
     },
   }
@@ -88,7 +90,9 @@ test('stores each answer separately and resets only that answer', async () => {
 })
 
 test('refuses changes to the environment, and ignores those of another editor', async () => {
-  const { client, dataFolder, run } = openApp({ 'answers/payment/charge/bank.ts': 'broken(' })
+  const { client, dataFolder, grade, run } = openApp({
+    'answers/payment/charge/bank.ts': 'broken(',
+  })
   for (const name of ['bank.ts', 'lib/notes.ts', 'lib/rules.ts', 'other.ts']) {
     const saving = client.saveFile({ ...large, file: name, text: '// changed' })
     await expect(saving).rejects.toThrow('You can edit shop.ts and add new modules.')
@@ -96,7 +100,8 @@ test('refuses changes to the environment, and ignores those of another editor', 
   const unknown = client.saveFile({ lab, exercise: 'gone', file, text: '' })
   await expect(unknown).rejects.toMatchObject({ code: 'not-found' })
   expect(existsSync(path.join(dataFolder, 'workspace', lab))).toBe(false)
-  await expect(run({ ...charge, code: { 'bank.ts': '' } })).rejects.toThrow('read-only')
+  const { error } = await grade({ ...charge, code: { 'bank.ts': '' } })
+  expect(error?.message).toContain('read-only')
 
   const { exerciseCode, faults } = await client.openLab({ lab })
   expect(exerciseCode?.[0]?.edits).toEqual({})
@@ -124,7 +129,8 @@ test('solving one exercise does not solve another', async () => {
   })
   expect(replay).toMatchObject({ exercise: large.exercise, code: { [file]: startingShop } })
 
-  const starting = await run({ ...charge, variant: 'starting-code' })
+  const code = (await client.openLab({ lab })).exerciseCode?.[0]?.start
+  const starting = await run({ ...charge, variant: 'starting-code', code })
   expect(starting.result.checks[0]?.witness?.because).toContain('was not charged')
 
   // An exercise without `editable` still uses the lab's own edits.
@@ -135,8 +141,9 @@ test('solving one exercise does not solve another', async () => {
 
 test('a sweep runs the answer instead of the edits of the lab', async () => {
   const { client, next } = openApp({ 'answers/payment/charge/shop.ts': 'const = 1' })
-  const sweep = async (params: { lab: string }) => {
-    const request = { ...params, ...schedule, mode: 'seeds', seeds: 1 } as const
+  const sweep = async (params: { lab: string; exercise?: string }) => {
+    const saved = await readSavedCode(client, lab, params.exercise)
+    const request = { ...params, ...schedule, ...saved, mode: 'seeds', seeds: 1 } as const
     return (await Promise.all([next('sweepDone'), client.startSweep(request)]))[0].result
   }
   expect((await sweep(charge)).error?.message).toContain(file)

@@ -278,9 +278,9 @@ const labCodePathSchema = z
 /** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
 export const runRequestFields = {
   lab: labIdSchema,
-  /** A shipped variant, or `mine` for the user's files on top of `base`. */
+  /** A shipped variant, or `mine` or `starting-code` for `code` on top of `base`. */
   variant: variantIdSchema,
-  /** The variant that `mine` overrides. Defaults to `pattern`. */
+  /** The variant that `code` overrides in those two. Defaults to `pattern`. */
   base: variantIdSchema.optional(),
   scenario: name,
   seed: seedSchema,

@@ -24,20 +24,9 @@ import {
 } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LabWorkspace } from './lab-workspace.ts'
-import {
-  getRunSettings,
-  type PlannedRun,
-  type RunParams,
-  type StartingPoint,
-  type Workspace,
-} from './workspace.ts'
+import { type StartingPoint, type Workspace } from './workspace.ts'
 
 type Exercise = Pick<LabDescription['exercises'][number], 'id' | 'variant' | 'editable' | 'start'>
-
-/** Returns whether a request runs an exercise's starting code instead of the user's answer. */
-export function isStartingCodeRun({ variant, exercise }: RunParams): boolean {
-  return variant === 'starting-code' && exercise !== undefined
-}
 
 /** The user's answer to an exercise that declares `editable`, on top of its starting code. */
 export class AnswerWorkspace implements Workspace {
@@ -112,16 +101,8 @@ export class AnswerWorkspace implements Workspace {
           `You can edit ${formatList(editable)} and add new modules.`,
       )
     }
-    this.#requireUnchangedEnvironment({ [file]: text })
-  }
-
-  async planRun(params: RunParams): Promise<PlannedRun> {
-    this.#parent.requireConsent()
-    const edits = isStartingCodeRun(params) ? {} : await this.readApprovedEdits()
-    this.#requireUnchangedEnvironment(params.code ?? {})
-    const lab = this.#parent.getFilesToRun(params)
-    const code = { ...this.starting.overrides, ...edits, ...params.code }
-    return { spec: { lab, variant: this.exercise.variant, code, ...getRunSettings(params) } }
+    const violation = findReadOnlyViolation(this.exercise, this.starting.files, { [file]: text })
+    if (violation !== null) throw createOrreryError('invalid', violation.message)
   }
 
   /** Grading adds the starting code and reports a change to a read-only file in its verdict. */
@@ -142,12 +123,6 @@ export class AnswerWorkspace implements Workspace {
 
   isReadOnly(file: string): boolean {
     return Object.hasOwn(this.starting.files, file) && !this.exercise.editable?.includes(file)
-  }
-
-  /** Throws `invalid` if the code alters the environment. An unchanged copy is accepted. */
-  #requireUnchangedEnvironment(code: LabFileMap): void {
-    const violation = findReadOnlyViolation(this.exercise, this.starting.files, code)
-    if (violation !== null) throw createOrreryError('invalid', violation.message)
   }
 }
 

@@ -14,10 +14,10 @@ import type { LoadedLab } from '../lab-folders.ts'
 import type { ResolvedLab } from '../resolve-lab.ts'
 import {
   getRunSettings,
+  isWorkspaceVariant,
   type PlannedRun,
   type RunParams,
   type StartingPoint,
-  userVariantId,
   type Workspace,
   type WorkspaceContext,
 } from './workspace.ts'
@@ -96,18 +96,15 @@ export class LabWorkspace implements Workspace {
       throw createOrreryError('not-found', `${this.lab.id} has no service file ${file}.`)
   }
 
+  /** Builds a run specification from the request's code. It adds no saved edits. */
   async planRun(params: RunParams): Promise<PlannedRun> {
-    const isComplete = params.workspace !== undefined
-    const isUserCode = params.variant === userVariantId
-    const usesBase = isUserCode || (isComplete && params.variant === 'starting-code')
-    const variant = usesBase ? (params.base ?? 'pattern') : params.variant
+    const variant = isWorkspaceVariant(params.variant) ? (params.base ?? 'pattern') : params.variant
     const lab = this.getFilesToRun(params)
     const services = resolveVariantFiles(lab.files, variant)
     if (services === null)
       throw createOrreryError('not-found', `${this.lab.id} has no variant ${variant}.`)
-    const edits = isUserCode && !isComplete ? await this.readEdits() : {}
-    this.requireConsent(edits)
-    const code = filterFiles({ ...edits, ...params.code }, (file) => isUsableEdit(services, file))
+    this.requireConsent()
+    const code = filterFiles(params.code ?? {}, (file) => isUsableEdit(services, file))
     return { spec: { lab, variant, code, ...getRunSettings(params) } }
   }
 

@@ -28,8 +28,6 @@ export interface Workspace {
   readApprovedEdits(): Promise<LabFileMap>
   /** Must be called before an edit is saved. Throws if the workspace does not accept the file. */
   beforeSave(file: string, text: string): void
-  /** Builds a run specification from the request and the current files. */
-  planRun(params: RunParams): Promise<PlannedRun>
   /** Builds an exercise submission from a complete set of edits. */
   createSubmission(exercise: string, edits: LabFileMap): ExerciseSubmission
 }
@@ -60,6 +58,10 @@ export function canSaveFile(workspace: Workspace, file: string): boolean {
 
 /** The name of the variant that consists of the user's edited files. */
 export const userVariantId = 'mine'
+
+/** Whether a variant stands for the code of a workspace, which a request has in `base` and `code`. */
+export const isWorkspaceVariant = (variant: string): boolean =>
+  variant === userVariantId || variant === 'starting-code'
 
 /** The parameters that runs and sweeps have in common. */
 export type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' | 'host'> & {
