@@ -5,7 +5,7 @@ import type { Replay } from '../app/analysis/replay/replay-format.ts'
 import type { SavedLab } from '../app/analysis/replay/write-replay.ts'
 import type { ApiCallerWindow } from '../app/contract/dispatcher.ts'
 import { createOrreryError } from '../app/contract/errors.ts'
-import { joinFaultList } from '../app/model/protocol/input-settings.ts'
+import { selectInputSettings } from '../app/model/protocol/input-settings.ts'
 import type { LiveCommand } from '../app/model/protocol/live-types.ts'
 import type { RunSpec } from '../app/model/protocol/run-types.ts'
 import { TraceReader } from '../app/model/trace/reader.ts'
@@ -129,8 +129,8 @@ export class LiveRuns {
         caller,
       )
     }
-    const { knobs, liveRecording } = recorded
-    const faults = joinFaultList(recorded)
+    const { knobs, faults = [], liveRecording } = recorded
+    const settings = { knobs, faults, ...selectInputSettings(recorded) }
     const { hasUserInputs } = await loadLiveModule()
     const { isSaved, problem } = hasUserInputs(liveRecording!)
       ? await saver.finish(this.#supervisor, recorded, done, trace)
@@ -138,7 +138,7 @@ export class LiveRuns {
     const message = [reason, problem].filter(Boolean).join(' ')
     caller.emit('live', {
       run,
-      ended: { knobs, faults, isSaved, ...(message && { reason: message }) },
+      ended: { settings, isSaved, ...(message && { reason: message }) },
     })
   }
 }

@@ -16,7 +16,7 @@ import {
   createTitledObjectSchema,
   createUnvalidatedSchema,
   editBaseHashSchema,
-  faultSchema,
+  faultListEntrySchema,
   labIdSchema,
   seedSchema,
   sourceTextSchema,
@@ -84,7 +84,7 @@ const moment = z.object({
   scenario: z.string(),
   seed: seedSchema,
   event: z.int(),
-  faults: z.array(faultSchema).readonly().optional(),
+  faults: z.array(faultListEntrySchema).readonly().optional(),
 })
 
 const requirement = createTitledObjectSchema('Requirement', {

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import {
   createTitledObjectSchema,
+  inputSettingsFields,
   labIdSchema,
   runRequestFields,
   variantIdSchema,
@@ -38,7 +39,7 @@ export const consentMethods = {
       variant: variantIdSchema.optional(),
       code: runRequestFields.code,
       definition: runRequestFields.definition,
-      faults: runRequestFields.faults.optional(),
+      ...inputSettingsFields,
     }),
     result: z.object({ files: z.array(pendingFile) }),
     says: 'Lists the files of a lab or a run that need approval, each with a diff. It runs no code.',

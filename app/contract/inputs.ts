@@ -3,7 +3,7 @@ import { z } from 'zod'
 import {
   createTitledObjectSchema,
   editBaseHashSchema,
-  faultSchema,
+  faultListEntrySchema,
   labIdSchema,
   userInputSchema,
 } from '../model/protocol/input-schemas.ts'
@@ -15,7 +15,7 @@ const savedInput = createTitledObjectSchema('SavedInput', {
   lab: labIdSchema,
   workspace: workspaceIdSchema,
   /** Null after a removal, so that the file keeps no credential of the input. */
-  input: faultSchema.nullable(),
+  input: faultListEntrySchema.nullable(),
 })
 /** A line of `inputs.jsonl`. A later line with the same ID overrides an earlier one. */
 export type SavedInput = z.infer<typeof savedInput>
@@ -31,7 +31,7 @@ export const inputMethods = {
   saveInput: {
     params: z.strictObject({ saved: savedInput, baseHash: editBaseHashSchema }),
     result: z.object({}),
-    says: 'Adds, changes, or removes an input. A run sends only the inputs in its own `faults`.',
+    says: 'Adds, changes, or removes an input. A run sends only the inputs in its own request.',
   },
   replaceCredentials: {
     params: z.strictObject({

@@ -1,9 +1,9 @@
 /** The method and the event of a live run, which `startRun` starts and `stopRun` stops. */
 import { z } from 'zod'
 import { createUnvalidatedSchema, userInputSchema } from '../model/protocol/input-schemas.ts'
+import type { CompleteInputSettings } from '../model/protocol/input-settings.ts'
 import type { LiveAccess, LiveActivity } from '../model/protocol/live-types.ts'
 import type { RunSpec } from '../model/protocol/run-types.ts'
-import type { FaultListEntry } from '../model/sdk/orrery.d.ts'
 
 export interface LiveEvent {
   readonly run: number
@@ -13,8 +13,7 @@ export interface LiveEvent {
   readonly isSaved?: true
   /** The settings with which an ordinary run repeats the live one. */
   readonly ended?: {
-    readonly knobs: RunSpec['knobs']
-    readonly faults: readonly FaultListEntry[]
+    readonly settings: Required<Pick<RunSpec, 'knobs' | 'faults'>> & CompleteInputSettings
     readonly reason?: string
     readonly isSaved: boolean
   }

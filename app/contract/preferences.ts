@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import {
   editBaseHashSchema,
+  faultListSchema,
   jsonSchema,
   runRequestFields,
 } from '../model/protocol/input-schemas.ts'
@@ -10,13 +11,13 @@ const theme = z.enum(['dark', 'light', 'system'])
 /** A value of 1 means 100%. */
 const zoom = z.number().min(0.5).max(3)
 
-const { variant, scenario, seed, knobs, faults } = runRequestFields
+const { variant, scenario, seed, knobs } = runRequestFields
 const savedRunSettings = z.object({
   variant,
   scenario,
   seed,
   knobs,
-  faults,
+  faults: faultListSchema,
   withoutScenarioFaults: z.boolean(),
 })
 export type SavedRunSettings = z.infer<typeof savedRunSettings>

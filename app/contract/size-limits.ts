@@ -15,7 +15,7 @@ const formatCount = (count: number): string => count.toLocaleString('en-US')
 
 /** Returns null unless a text or a list that the user controls exceeds its limit. */
 export function findExceededSizeLimit(method: string, params: unknown): ApiFailure | null {
-  const { file, text, code, definition, faults } = toRecord(params)
+  const { file, text, code, definition } = toRecord(params)
   if ((method === 'saveFile' || method === 'saveLabFile') && isTooLong(text))
     return describeLongText(`${String(file)} was not saved`, text, 'Shorten it or split it up.')
   if (method === 'saveNote' && isTooLong(text))
@@ -26,11 +26,15 @@ export function findExceededSizeLimit(method: string, params: unknown): ApiFailu
     if (isTooLong(source))
       return describeLongText(`${name} cannot run`, source, 'Shorten it or split it up.')
   }
-  if (!Array.isArray(faults) || faults.length <= maxAddedFaults) return null
+  const { faults, inputs, withoutTraffic, liveRecording } = toRecord(params)
+  if (!Array.isArray(faults)) return null
+  // A replay file lists the inputs together with the faults, so they share the limit.
+  const count = [faults, inputs, withoutTraffic, liveRecording].flat().filter(Boolean).length
+  if (count <= maxAddedFaults) return null
   return {
     code: 'invalid',
     message: `The run has more than ${formatCount(maxAddedFaults)} added faults. Remove some of them.`,
-    detail: `It has ${formatCount(faults.length)}.`,
+    detail: `It has ${formatCount(count)}.`,
   }
 }
 

@@ -5,13 +5,17 @@ import {
   createTitledObjectSchema,
   editBaseHashSchema,
   exerciseIdSchema,
+  faultListSchema,
   labIdSchema,
   revisionSchema,
   runRequestFields,
 } from '../model/protocol/input-schemas.ts'
 
 const stableId = z.string().max(1_000).optional()
-const { lab: _, base: __, ...schedule } = runRequestFields
+const { shape: schedule } = z
+  .object(runRequestFields)
+  .omit({ lab: true, base: true, inputs: true, withoutTraffic: true, liveRecording: true })
+  .extend({ faults: faultListSchema })
 const brokenRun = createTitledObjectSchema('BrokenRun', {
   /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
   ...schedule,

@@ -4,7 +4,6 @@ import { listInputCode } from '../../app/analysis/inputs/inspect-inputs.ts'
 import type { consentMethods, FileAwaitingApproval } from '../../app/contract/consent.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
-import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
 import { hashCodeForConsent } from '../../workers/consent-records.ts'
 import { extractLabCode } from '../consent/collect-code-sources.ts'
 import type { ConsentManager } from '../consent/consent.ts'
@@ -25,7 +24,7 @@ export function createConsentHandlers(
       variant = userVariantId,
       code = {},
       definition = {},
-      faults,
+      ...inputSettings
     }) => {
       const usesEdits = variant === userVariantId
       const workspace = await labService.workspaces.open(id)
@@ -45,7 +44,7 @@ export function createConsentHandlers(
       const inRun = consent.findPending({
         ...code,
         ...definition,
-        ...listInputCode(splitFaultList(faults)),
+        ...listInputCode(inputSettings),
       })
       return {
         files: [

@@ -158,6 +158,17 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     expect((await client.openLab({ lab: 'outbox' })).edits).toEqual({})
   })
 
+  test('takes inputs in their own field, and counts them toward the limit of faults', async () => {
+    const input = { kind: 'send', atMs: 1, to: 'order', method: 'place', body: '{}' } as const
+    const joined = { ...run, faults: [input] as never }
+    await expect(client.startRun(joined)).rejects.toMatchObject({ code: 'invalid' })
+    const inputs = Array.from({ length: 1_000 }, () => input)
+    await expect(client.startRun({ ...run, inputs })).rejects.toThrow('more than 1,000')
+    const done = next(client, 'done')
+    await client.startRun({ ...run, inputs: [input] })
+    expect((await done).result.error).toBeNull()
+  })
+
   test("sends a run's exact trace bytes only to the window that started it", async () => {
     const other = openWindow().client
     const seen: unknown[] = []

@@ -1,7 +1,7 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { faultSchema } from '../../app/model/protocol/input-schemas.ts'
+import { faultListEntrySchema } from '../../app/model/protocol/input-schemas.ts'
 import type { FaultKind } from '../../app/model/sdk/fault-kinds.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { labDefinitionBuilders } from '../../app/simulation/definition/lab-builders.ts'
@@ -91,7 +91,7 @@ for (const [kind, arbitrary] of Object.entries(byKind)) {
   test(`generates code that reproduces every ${kind} fault`, async () => {
     await fc.assert(
       fc.property(arbitrary, (fault) => {
-        expect(faultSchema.safeParse(fault).success).toBe(true)
+        expect(faultListEntrySchema.safeParse(fault).success).toBe(true)
         expect(evaluateFaults(formatFaultListAsCode([fault]))).toEqual([plain(fault)])
       }),
       { seed: 20260101, numRuns: 300 },

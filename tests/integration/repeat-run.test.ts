@@ -14,7 +14,6 @@ import { openLab } from '../../renderer/base/store/open-lab.ts'
 import { getRpcClient, setRpcClient } from '../../renderer/base/store/rpc-client-and-notices.ts'
 import { getRunOrigin } from '../../renderer/base/store/run-code.ts'
 import type { RunRequest } from '../../renderer/base/store/run-request.ts'
-import { toApiParams } from '../../renderer/base/store/run-request.ts'
 import { codeDrafts, flushPendingCodeEdits } from '../../renderer/base/store/save-code.ts'
 import {
   createMeasuredRunRequest,
@@ -271,7 +270,7 @@ test('complete code still needs consent for the imported files of its workspace'
   await openLab({ lab, exercise: 'fix' })
   const file = 'answers/counter/fix/lib/imported.ts'
   await getRpcClient().restoreDataFile({ file, text: 'export const imported = true\n' })
-  await expect(getRpcClient().startRun(toApiParams(getNextRunRequest()!))).rejects.toMatchObject({
+  await expect(getRpcClient().startRun(getNextRunRequest()!)).rejects.toMatchObject({
     code: 'consent',
   })
 })

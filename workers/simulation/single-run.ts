@@ -3,7 +3,6 @@
  * the result.
  */
 
-import { joinFaultList } from '../../app/model/protocol/input-settings.ts'
 import { defaultRunLimits } from '../../app/model/protocol/run-limits.ts'
 import type {
   RunActivity,
@@ -126,8 +125,7 @@ export async function executeSingleRun(
     : {}
   post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
-  const faults = joinFaultList({ ...session.inputSettings, faults: session.faults })
-  const replayData = { faults, messages, batches: recorder.batches }
+  const replayData = { faults: session.faults, messages, batches: recorder.batches }
   post(
     createDoneMessage(run, {
       result,

@@ -1,6 +1,6 @@
 /** Validates the recording in a replay file. Unknown keys are dropped. */
 import { z } from 'zod'
-import { faultSchema } from '../../model/protocol/input-schemas.ts'
+import { faultListEntrySchema } from '../../model/protocol/input-schemas.ts'
 import { splitFaultList } from '../../model/protocol/input-settings.ts'
 import { runProblemCodes } from '../../model/protocol/run-types.ts'
 import { storyNoteKinds } from '../../model/protocol/story-types.ts'
@@ -202,7 +202,7 @@ const detailsSchema = z.object({
       after: cells.nullable(),
     }),
   ),
-  faults: z.array(faultSchema).transform((entries) => splitFaultList(entries).faults),
+  faults: z.array(faultListEntrySchema).transform((entries) => splitFaultList(entries).faults),
   metrics: z.record(
     text,
     z.object({

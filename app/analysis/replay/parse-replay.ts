@@ -1,11 +1,11 @@
 /** Parses a replay file. The file is untrusted, so every defect produces an error message. */
 import { z } from 'zod'
 import { formatList } from '../../model/lab/name-suggestions.ts'
-import { maxAddedFaults, maxReplayCharacters } from '../../model/protocol/input-limits.ts'
+import { maxReplayCharacters } from '../../model/protocol/input-limits.ts'
 import {
   appVersionSchema,
   codeFileNameSchema,
-  faultSchema,
+  faultListSchema,
   knobValuesSchema,
   labIdSchema,
   seedSchema,
@@ -37,7 +37,7 @@ const replayFileSchema = z.strictObject({
   scenario: name,
   seed: seedSchema,
   knobs: knobValuesSchema.default({}),
-  faults: z.array(faultSchema).max(maxAddedFaults).default([]),
+  faults: faultListSchema.default([]),
   withoutScenarioFaults: z.boolean().default(false),
   exercise: name.nullable().default(null),
   shipped: digest(16),

@@ -2,7 +2,6 @@
 
 import { resolveVariantFiles } from '../../model/lab/lab-files.ts'
 import { maxReplayBytes } from '../../model/protocol/input-limits.ts'
-import { splitFaultList } from '../../model/protocol/input-settings.ts'
 import {
   type LabDescription,
   selectSystemDescription,
@@ -58,12 +57,11 @@ export function addLab(replay: Replay, spec: RunSpec, lab: SavedLab): Replay {
 export function recordFinishedRun(
   { lab, variant, code = {}, history }: RunSpec,
   trace: TraceReader,
-  { result, series, shapes, changes, faults: faultList }: RunDoneReport,
+  { result, series, shapes, changes, faults = [] }: RunDoneReport,
 ): Promise<ReplayRecording> {
   const files = resolveVariantFiles(lab.files, variant) ?? {}
   const ownFiles = Object.keys(code).filter((file) => code[file] !== files[file])
   const readFile = (file: string) => code[file] ?? files[file]
-  const { faults } = splitFaultList(faultList)
   // Without their changes, the tables would seem to keep their initial rows.
   const tables = history ? { shapes, changes } : { shapes: [], changes: [] }
   return captureRecording({ result, trace, series, faults, ...tables }, (check) =>

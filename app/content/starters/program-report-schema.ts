@@ -1,6 +1,6 @@
 /** Validates every part of a report that the window reads, because the user can edit its file. */
 import { z } from 'zod'
-import { faultSchema } from '../../model/protocol/input-schemas.ts'
+import { faultListEntrySchema } from '../../model/protocol/input-schemas.ts'
 import { storyNoteKinds } from '../../model/protocol/story-types.ts'
 
 const count = z.int().nonnegative()
@@ -12,7 +12,7 @@ const isTolerable = (issue: z.core.$ZodIssue): boolean =>
   (issue.code === 'invalid_type' && issue.expected === 'number' && issue.input === null)
 
 const fault = z.looseObject({}).refine((value) => {
-  const { error } = faultSchema.safeParse(value, { reportInput: true })
+  const { error } = faultListEntrySchema.safeParse(value, { reportInput: true })
   return error?.issues.every(isTolerable) ?? true
 })
 

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { isModuleFile, isServiceCode } from '../lab/lab-files.ts'
 import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
-import type { FaultListEntry, When } from '../sdk/orrery.d.ts'
+import type { Fault, FaultListEntry, When } from '../sdk/orrery.d.ts'
 import { maxAddedFaults, maxTextCharacters, userInputLimits } from './input-limits.ts'
 import { findInputProblem } from './user-inputs.ts'
 
@@ -257,16 +257,16 @@ const liveRecordingSchema = z.strictObject({
 const noTrafficSchema = z.strictObject({ kind: z.literal('noTraffic') })
 // A discriminated union rejects a schema that is listed twice.
 const [firstFaultSchema, ...otherFaultSchemas] = new Set(Object.values(faultSchemas))
-/** The schema of {@link FaultListEntry}. The contract calls it `Fault`. */
-export const faultSchema: z.ZodType<FaultListEntry, FaultListEntry> = z
-  .discriminatedUnion('kind', [
-    firstFaultSchema!,
-    ...otherFaultSchemas,
-    userInputSchema,
-    noTrafficSchema,
-    liveRecordingSchema,
-  ])
-  .meta({ title: 'Fault' })
+export const faultSchema: z.ZodType<Fault, Fault> = z.discriminatedUnion('kind', [
+  firstFaultSchema!,
+  ...otherFaultSchemas,
+])
+export const faultListEntrySchema: z.ZodType<FaultListEntry, FaultListEntry> = z.discriminatedUnion(
+  'kind',
+  [firstFaultSchema!, ...otherFaultSchemas, userInputSchema, noTrafficSchema, liveRecordingSchema],
+)
+/** The `faults` of a stored run, which also lists its inputs. */
+export const faultListSchema = z.array(faultListEntrySchema).max(maxAddedFaults).readonly()
 
 const labCodePathSchema = z
   .string()
@@ -274,6 +274,13 @@ const labCodePathSchema = z
     (path) => serviceFilePattern.test(path) || isServiceCode(path),
     'must be a path such as lab.ts or services/order.ts',
   )
+
+/** The fields of `InputSettings`. */
+export const inputSettingsFields = {
+  inputs: z.array(userInputSchema).readonly().optional(),
+  withoutTraffic: z.boolean().optional(),
+  liveRecording: liveRecordingSchema.optional(),
+}
 
 /** The fields that identify a run. They are shared by all requests that start a run or a sweep. */
 export const runRequestFields = {
@@ -287,6 +294,7 @@ export const runRequestFields = {
   knobs: knobValuesSchema,
   /** Faults in addition to those of the scenario. A sweep includes them in every schedule. */
   faults: z.array(faultSchema).max(maxAddedFaults).readonly(),
+  ...inputSettingsFields,
   /** Omits the scenario's own faults. */
   withoutScenarioFaults: z.boolean().optional(),
   /** Service files and modules, saved or unsaved, that override all others. */

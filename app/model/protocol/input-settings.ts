@@ -1,10 +1,10 @@
 /**
- * Describes what reaches a run from outside. Inside Orrery, each kind has its own field. Released
- * formats and calls, such as replay files, contract methods, and `--fault`, list them all under
- * `faults`, so {@link splitFaultList} and {@link joinFaultList} convert at that boundary.
+ * Describes what reaches a run from outside. Inside Orrery, each kind has its own field. Replay
+ * files, other stored runs, scenarios, and `--fault` list them all under `faults`, so
+ * {@link splitFaultList} and {@link joinFaultList} convert at that boundary.
  *
  * To add a kind, add a field to `InputSettings` and follow the type errors in this file. Then add
- * it to `FaultListEntry` and its schema, and, if it can contain code, to `listInputCode`.
+ * it to `FaultListEntry`, to `input-schemas.ts`, and, if it can contain code, to `listInputCode`.
  */
 import type { Fault, FaultListEntry, LiveRecording, UserInput } from '../sdk/orrery.d.ts'
 
@@ -50,7 +50,7 @@ export const hasScenarioTraffic = ({ withoutTraffic, liveRecording }: InputSetti
 export const hasAddedTraffic = ({ liveRecording }: InputSettings): boolean =>
   liveRecording?.inputs.some(({ kind }) => kind === 'traffic') ?? false
 
-/** Reads the `faults` of a released format or call. */
+/** Reads the `faults` of a stored run, a scenario, or a command. */
 export function splitFaultList(
   list: readonly FaultListEntry[] = [],
 ): CompleteInputSettings & { readonly faults: readonly Fault[] } {
@@ -67,7 +67,7 @@ export function splitFaultList(
   return { faults, inputs, withoutTraffic, liveRecording }
 }
 
-/** Returns the `faults` of a released format or call. Stored hashes depend on the order. */
+/** Returns the `faults` of a stored run. Stored hashes depend on the order. */
 export function joinFaultList(
   source: InputSettings & { readonly faults?: readonly Fault[] | undefined },
 ): FaultListEntry[] {

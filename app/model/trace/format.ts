@@ -3,7 +3,7 @@
  * appends to them. Each row is an event, and its number is its position in the run.
  */
 
-import type { FaultListEntry } from '../sdk/orrery.d.ts'
+import type { Fault } from '../sdk/orrery.d.ts'
 import type { ModuleLineRange } from './source-lines.ts'
 
 /**
@@ -374,8 +374,8 @@ export interface MetricSeries {
  * Schedule information that accompanies a trace. The fields are absent if the run never started.
  */
 export interface RunScheduleInfo {
-  /** All faults of the run, starting with those of the scenario, and then its inputs. */
-  readonly faults?: readonly FaultListEntry[]
+  /** All faults of the run, starting with those of the scenario. */
+  readonly faults?: readonly Fault[]
   /** The message log, which `indexes/network-link-messages.ts` reads. */
   readonly messages?: Uint8Array
 }

@@ -5,7 +5,7 @@ import { OrreryError } from '../../../app/contract/errors.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../../app/model/protocol/exercise-types.ts'
 import { codeFileNameSchema } from '../../../app/model/protocol/input-schemas.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
+import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { ConsentManager } from '../../consent/consent.ts'
 import type { UserFiles } from '../../storage/user-files.ts'
@@ -77,5 +77,5 @@ export interface PlannedRun {
 /** Returns the fields of a run specification that do not depend on the workspace. */
 export function getRunSettings(params: RunParams): Omit<RunSpec, 'lab' | 'variant'> {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
-  return { scenario, seed, knobs, ...splitFaultList(faults), withoutScenarioFaults }
+  return { scenario, seed, knobs, faults, ...selectInputSettings(params), withoutScenarioFaults }
 }

@@ -13,7 +13,6 @@ import { downloadFile } from '../../base/controls/download.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
-import { toApiParams } from '../../base/store/run-request.ts'
 import { patternVariantName, userVariant } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { isDesktopApp } from '../../platform.ts'
@@ -43,7 +42,7 @@ function getExportRequest(): ApiParams<'exportProject'> | null {
   const next = getNextRunRequest({ withInputs: false })
   if (next === null) return null
   const { history: _history, host: _host, ...request } = next
-  return toApiParams({ ...request, faults: [] })
+  return { ...request, faults: [] }
 }
 
 function downloadProject({ name, files }: ExportedProject): void {

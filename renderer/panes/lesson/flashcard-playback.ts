@@ -10,7 +10,6 @@ import type { FlashcardFailingRun } from '../../../app/contract/study.ts'
 import { findStoredCheckResult } from '../../../app/model/lab/check-ids.ts'
 import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
-import { toApiParams } from '../../base/store/run-request.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { showReplayCode } from '../../base/store/temporary-variants.ts'
 import { showOnlyRunView } from '../../base/store/visible-panes.ts'
@@ -146,7 +145,7 @@ function createFailedRunController(
     return run && getRunCacheKey(run.spec) === cacheKey ? run : null
   }
   const withApprovedRun = (action: (run: QueryableRun, failureRow: number) => void) =>
-    startAfterFlashcardConsent(toApiParams(spec), () => withRun(action))
+    startAfterFlashcardConsent(spec, () => withRun(action))
   const withRun = (action: (run: QueryableRun, failureRow: number) => void) =>
     void withDisplayedRun(spec, getCurrentRun, (run) => {
       const { variant, exercise, code = {} } = schedule

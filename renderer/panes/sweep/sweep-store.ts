@@ -13,7 +13,6 @@ import { showLabLayout } from '../../base/store/lab-layout.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
-import { toApiParams, type WithSeparateInputs } from '../../base/store/run-request.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
@@ -24,7 +23,7 @@ import {
 } from '../../workspace/run-settings/start-and-stop-run.ts'
 import { showFailure } from '../story/chosen-failure.ts'
 
-type SweepRequest = WithSeparateInputs<ApiParams<'startSweep'>>
+type SweepRequest = ApiParams<'startSweep'>
 
 export interface SweepFormOptions {
   mode: SweepMode
@@ -149,7 +148,7 @@ export async function startCurrentSweep(): Promise<void> {
     startedMs: performance.now(),
   })
   try {
-    const started = await getRpcClient().startSweep(toApiParams(request))
+    const started = await getRpcClient().startSweep(request)
     if (sweepStore.get().request === request) sweepStore.set({ run: started.run })
     else void getRpcClient().stopRun(started)
   } catch (error) {

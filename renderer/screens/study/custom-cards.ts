@@ -1,13 +1,13 @@
 /** Creates, edits, and removes the user's own cards. */
 
 import type { FlashcardFailingRun, StudyCard } from '../../../app/contract/study.ts'
+import { joinFaultList } from '../../../app/model/protocol/input-settings.ts'
 import { type CheckResult, isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import { getStudyCardKey } from '../../../app/progress/study/spaced-repetition.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { findOpenLabScenario, labStore } from '../../base/store/lab.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { toApiParams } from '../../base/store/run-request.ts'
 import { patternVariantName } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
@@ -84,12 +84,16 @@ function createDraft(check: CheckResult): StudyCard {
     history: _,
     host: __,
     workspace: ___,
+    inputs,
+    withoutTraffic,
+    liveRecording,
     ...rest
-  } = toApiParams(spec)
+  } = spec
   const title = findOpenLabScenario(scenario)?.title ?? scenario
   const builtInVariant = isWorkspaceVariant(variant) ? base : variant
   const run: FlashcardFailingRun = {
     ...rest,
+    faults: joinFaultList({ faults: rest.faults, inputs, withoutTraffic, liveRecording }),
     variant: builtInVariant,
     scenario,
     seed,

@@ -2,6 +2,7 @@
 
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../../app/contract/consent.ts'
+import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { openLab } from '../../base/store/open-lab.ts'
@@ -42,7 +43,7 @@ export function withdrawConsentRequest(kind: 'replay' | 'card'): void {
 
 /** Calls `start` as soon as the code of a card's run is approved, which it usually already is. */
 export function startAfterFlashcardConsent(run: ApiParams<'reviewCode'>, start: () => void): void {
-  const { lab, variant, code = {}, definition = {}, faults = [] } = run
+  const { lab, variant, code = {}, definition = {} } = run
   const requestGeneration = ++generation
   const onApproved = () => {
     // A card shows its run only while the lesson controls the panes.
@@ -54,7 +55,7 @@ export function startAfterFlashcardConsent(run: ApiParams<'reviewCode'>, start: 
       lab,
       code,
       definition,
-      faults,
+      ...selectInputSettings(run),
       ...(variant === undefined ? {} : { variant }),
     })
     .then(({ files }) => {

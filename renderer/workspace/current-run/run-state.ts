@@ -1,7 +1,6 @@
 /** The state of the current run, and the pure functions that update it. */
 
 import type { RecordedOutcome } from '../../../app/analysis/replay/recording.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { LabView } from '../../../app/model/protocol/lab-views.ts'
 import type {
   RunDoneReport,
@@ -220,8 +219,7 @@ export function reduceRunDone(
   change: RunStatePatch,
   done: RunDoneReport,
 ): RunStatePatch {
-  const { result, series, shapes, changes, stores, views = [], batches = [] } = done
-  const { faults } = splitFaultList(done.faults)
+  const { result, series, shapes, changes, stores, views = [], batches = [], faults = [] } = done
   const phase = result.error === null ? 'done' : 'failed'
   const problem = result.error ?? change.problem ?? state.problem
   // The positions are empty if the host does not report them.

@@ -13,7 +13,6 @@ import type { TraceReader } from '../../../app/model/trace/reader.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
-import { toApiParams } from '../../base/store/run-request.ts'
 import { createStore, type Store } from '../../create-store.ts'
 import { RunCursorNavigator } from './cursor-navigation.ts'
 import { browserFrameScheduler } from './frame-scheduler.ts'
@@ -137,8 +136,7 @@ export class RunStore extends RunCursorNavigator {
   async #requestRun(spec: RunRequest, urgency: RunUrgency): Promise<void> {
     try {
       const secrecy = isUnexplainedIncident(spec.exercise) && { concealsFaults: true }
-      const params = toApiParams({ ...spec, ...urgency, ...secrecy })
-      const { run } = await this.#ports.client().startRun(params)
+      const { run } = await this.#ports.client().startRun({ ...spec, ...urgency, ...secrecy })
       // If a later start has superseded this one, this run is stopped.
       if (this.state.spec !== spec) void this.#stopRunById(run)
       else this.store.set({ run, phase: 'running' })

@@ -1,7 +1,7 @@
 /** Keeps the state of Send in step with the open lab and the displayed run. */
 
 import { listInputCode } from '../../../app/analysis/inputs/inspect-inputs.ts'
-import { joinFaultList } from '../../../app/model/protocol/input-settings.ts'
+import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { formatInputTitle, type InputResponse } from '../../../app/model/protocol/user-inputs.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
@@ -65,7 +65,7 @@ async function loadAndReviewInputs(lab: string): Promise<void> {
   await loadSavedInputs(lab)
   const settings = getActiveInputSettings()
   if (Object.keys(listInputCode(settings)).length === 0) return
-  const review = await getRpcClient().reviewCode({ lab, faults: joinFaultList(settings) })
+  const review = await getRpcClient().reviewCode({ lab, ...selectInputSettings(settings) })
   const files = review.files.filter(({ origin }) => origin === 'run')
   if (files.length > 0 && labStore.get().id === lab && consentStore.get().runRequest === null)
     showConsentRequest({ kind: 'workspace', lab, files })

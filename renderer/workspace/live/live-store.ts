@@ -1,7 +1,6 @@
 /** Starts, controls, and ends the live run of this window. Its trace is in the usual run store. */
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { LiveEvent } from '../../../app/contract/live.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { LiveAccess, LiveActivity } from '../../../app/model/protocol/live-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
@@ -111,11 +110,11 @@ export function closeLiveRecording(): void {
 /**
  * Repeats the recording as an ordinary run, and opens the latest request that changed something.
  */
-async function showRecording({ knobs, faults }: NonNullable<LiveEvent['ended']>): Promise<void> {
+async function showRecording({ settings }: NonNullable<LiveEvent['ended']>): Promise<void> {
   const { live: _, ...request } = runStore.state.spec!
   const { wantedEvent } = liveStore.get()
   showWindowView('run')
-  const outcome = await startRunWithSettings({ ...request, knobs, ...splitFaultList(faults) }).ended
+  const outcome = await startRunWithSettings({ ...request, ...settings }).ended
   if (outcome.status !== 'finished') return
   const event = wantedEvent ?? findMainRequest(outcome.result.live?.activity ?? [])?.event
   if (event !== undefined) openInTrace(event)

@@ -2,6 +2,7 @@
  * Opens a replay. Its recording appears first. If its code is approved, the run is then repeated
  * out of sight, and it replaces the recording only if it has the same fingerprint.
  */
+
 import { readUserText } from '../../../app/analysis/formats/decode-text.ts'
 import { decodeReplayRows } from '../../../app/analysis/replay/rows-codec.ts'
 import { computeReplayVerdict } from '../../../app/analysis/replay/verify-replay.ts'
@@ -10,7 +11,11 @@ import type { ApiParams } from '../../../app/contract/api.ts'
 import type { FileAwaitingApproval } from '../../../app/contract/consent.ts'
 import type { ReplayPlacement, ReplayTarget } from '../../../app/contract/replays.ts'
 import { maxReplayBytes } from '../../../app/model/protocol/input-limits.ts'
-import { noInputs } from '../../../app/model/protocol/input-settings.ts'
+import {
+  noInputs,
+  selectInputSettings,
+  splitFaultList,
+} from '../../../app/model/protocol/input-settings.ts'
 import { type ChosenFile, readWholeFile } from '../../base/controls/chosen-file.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
@@ -108,12 +113,11 @@ async function readReplay(from: ApiParams<'readReplay'>, source: string): Promis
 
 async function listUnapprovedFiles({ replay, run }: OpenedReplay): Promise<FileAwaitingApproval[]> {
   if (run === undefined) return []
-  const { variant, faults } = replay
   const { files } = await getRpcClient().reviewCode({
     lab: run.lab,
     code: run.code,
-    variant,
-    faults,
+    variant: replay.variant,
+    ...selectInputSettings(splitFaultList(replay.faults)),
   })
   // The lab of a replay can have one file in the folders of two variants.
   return files.filter(({ hash }, index) => files.findIndex((file) => file.hash === hash) === index)

@@ -2,7 +2,6 @@ import type { ResolvedRunReference } from '../../../app/content/lesson/resolve-r
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunOrigin } from '../../base/store/run-code.ts'
-import { toApiParams } from '../../base/store/run-request.ts'
 import { createRunRequest } from '../../base/store/run-settings.ts'
 import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 
@@ -14,9 +13,7 @@ export async function prepareRun(
 ): Promise<void> {
   const settings = { ...run, faults: [], withoutScenarioFaults: false }
   await getRpcClient()
-    .prepareRun(
-      toApiParams({ ...createRunRequest(lab, run.variant, settings), ...(code && { code }) }),
-    )
+    .prepareRun({ ...createRunRequest(lab, run.variant, settings), ...(code && { code }) })
     .catch(() => {})
 }
 

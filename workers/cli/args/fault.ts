@@ -1,6 +1,6 @@
 import { parseFaultArgument } from '../../../app/analysis/formats/fault-argument.ts'
 import { formatList, suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
-import { faultSchema } from '../../../app/model/protocol/input-schemas.ts'
+import { faultListEntrySchema } from '../../../app/model/protocol/input-schemas.ts'
 import { faultKinds } from '../../../app/model/sdk/fault-kinds.ts'
 import type { FaultListEntry } from '../../../app/model/sdk/orrery.d.ts'
 import { UsageError } from './usage-error.ts'
@@ -15,7 +15,7 @@ export function parseFaultArg(text: string): FaultListEntry {
       `--fault must be JSON or have the form stop:target=shop:atMs=500, with each field once, but it is "${text}".`,
     )
   }
-  const parsed = faultSchema.safeParse(data)
+  const parsed = faultListEntrySchema.safeParse(data)
   if (parsed.success) return parsed.data
   const { kind } = data as { kind?: unknown }
   if (typeof kind !== 'string' || !(faultKinds as readonly string[]).includes(kind)) {

@@ -1,6 +1,5 @@
 /** Implements `--report`, which writes a failure as Markdown for a bug report. */
 import { formatFailureMarkdown } from '../../../app/analysis/story/format-failure-markdown.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import type { Story } from '../../../app/model/protocol/story-types.ts'
 import { collectPrintedOutput } from '../../../app/model/trace/printed-output.ts'
@@ -40,7 +39,7 @@ export async function saveFailureReport(
 ): Promise<string> {
   if (failure === undefined) return `${file} was not written because no check failed.`
   const { title, spec, trace, done, story } = failure
-  const faults = splitFaultList(done.faults ?? []).faults.map(formatFaultForTerminal)
+  const faults = (done.faults ?? []).map(formatFaultForTerminal)
   const findings = [
     ...failure.findings,
     `Run: scenario ${spec.scenario}, seed ${spec.seed}`,

@@ -1,7 +1,6 @@
 /** Combines the trials of a program into the report that the terminal and `--json` show. */
 import { tellStory } from '../../../app/analysis/story/tell-story.ts'
 import type { ExerciseVerdict, GradedTrial } from '../../../app/model/protocol/exercise-types.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { Story } from '../../../app/model/protocol/story-types.ts'
 import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import { createExerciseReport } from '../../../app/simulation/judging/exercise/exercise-report.ts'
@@ -87,7 +86,7 @@ export function createProgramReport(
     return {
       scenario,
       title: scenarios.find(({ id }) => id === scenario)?.title ?? scenario,
-      faults: splitFaultList(result?.ended?.done.faults ?? faults).faults,
+      faults: result?.ended?.done.faults ?? faults,
       result: result?.verdict.result ?? 'skipped',
       maxLagMs: result?.ended?.timing?.maxLagMs,
     }

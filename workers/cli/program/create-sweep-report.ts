@@ -1,5 +1,4 @@
 /** Combines the runs of a program's sweep into the report that the terminal and `--json` show. */
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type {
   OmittedCheck,
   ProgramOutputLine,
@@ -116,7 +115,7 @@ export function createSweepReport(
   const runs = trials.map(({ seed, faults }, index) => {
     const judged = results[index]
     const result = judged && (isMissed(judged) ? 'missed' : judged.verdict.result)
-    const injected = splitFaultList(judged?.ended?.done.faults ?? faults).faults
+    const injected = judged?.ended?.done.faults ?? faults
     return { seed, faults: injected, result: result ?? 'skipped' } as const
   })
   return {

@@ -3,7 +3,6 @@
 import { formatReplacementNotice } from '../../../app/analysis/inputs/credential-replacer.ts'
 import { getSimulatedServiceFile } from '../../../app/model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
@@ -54,7 +53,7 @@ interface LabFacts {
 function collectRunFacts(trace: TraceReader, { result, faults = [] }: RunDoneReport): RunFacts {
   const { checks, idleFaults, error, virtualMs, knobs, scenario } = result
   const view = createRunView({ reader: trace, tables: {}, knobs, scenario, endMs: virtualMs })
-  const requests = tallyRequests(view, splitFaultList(faults).faults.length > 0)
+  const requests = tallyRequests(view, faults.length > 0)
   return { checks, idleFaults, error, virtualMs, requests }
 }
 
@@ -187,7 +186,7 @@ export class ProgramJudge {
       if (names.length > 0) this.#context.terminal.warnOnce(formatReplacementNotice(names))
       const run = {
         ...collectRunFacts(trace, report),
-        faults: splitFaultList(report.faults).faults,
+        faults: report.faults ?? [],
         program: report.result.live?.program,
         timing,
         interruption,

@@ -1,5 +1,4 @@
 /** Shows a program's lost update without the faults that it does not need. */
-import { splitFaultList } from '../../../app/model/protocol/input-settings.ts'
 import { showsLostUpdate } from '../../../app/model/protocol/story-types.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
@@ -25,7 +24,7 @@ export async function repeatWithoutFaults(
 ): Promise<{ index: number; result: JudgedTrial } | undefined> {
   const first = results.find((it) => it?.verdict.result === 'failed')
   if (first?.verdict.result !== 'failed' || !hasLostUpdate(first)) return undefined
-  if (splitFaultList(first.ended!.done.faults).faults.every(isOverlap)) return undefined
+  if ((first.ended!.done.faults ?? []).every(isOverlap)) return undefined
   const { trials } = judge.plan
   for (const scenario of new Set([first.trial, ...trials].map((it) => it.scenario))) {
     const index = trials.findIndex((it) => it.scenario === scenario)

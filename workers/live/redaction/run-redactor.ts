@@ -261,7 +261,7 @@ export class RunRedactor extends CredentialLog {
     return this.#inResults(() => ({
       ...this.#redactRows(done),
       ...this.#redactValue(rest),
-      ...(faults && { faults: faults.filter(({ kind }) => kind !== 'live') }),
+      ...(faults && { faults }),
     }))
   }
 
