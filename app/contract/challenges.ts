@@ -13,7 +13,6 @@ import {
 import { boardSchema } from '../design/whiteboard/parse-board.ts'
 import {
   codeFileNameSchema,
-  createTitledObjectSchema,
   createUnvalidatedSchema,
   editBaseHashSchema,
   faultListEntrySchema,
@@ -25,7 +24,7 @@ import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const files = z.record(z.string(), z.string())
 export const stageKey = { challenge: labIdSchema, stage: z.int().min(1).max(99) }
-export const board = boardSchema.meta({ title: 'Board' })
+export const board = boardSchema
 export const designMode = z.enum(['board', 'code'])
 export const designSource = {
   ...sourceWorkspaceField,
@@ -40,7 +39,7 @@ export const designError = z.object({
   line: z.number().optional(),
 })
 
-export const challengeSummarySchema = createTitledObjectSchema('ChallengeSummary', {
+export const challengeSummarySchema = z.object({
   id: z.string(),
   /** The lab ID of the user's design. */
   lab: z.string(),
@@ -55,9 +54,9 @@ export const challengeSummarySchema = createTitledObjectSchema('ChallengeSummary
 })
 export type ChallengeSummary = z.infer<typeof challengeSummarySchema>
 
-export const challengeContentsSchema = createTitledObjectSchema('ChallengeContents', {
+export const challengeContentsSchema = z.object({
   id: z.string(),
-  spec: createUnvalidatedSchema<ChallengeSpec>('ChallengeSpec'),
+  spec: createUnvalidatedSchema<ChallengeSpec>(),
   /** The product, its API, and its invariants, in Markdown. */
   requirements: z.string(),
   /** The machines, their prices, and the rules of the judge, in Markdown. */
@@ -72,7 +71,7 @@ export type ChallengeContents = z.infer<typeof challengeContentsSchema>
 const amount = z.number().nonnegative().max(1_000_000)
 const capacity = { cores: amount, databases: amount, bill: amount }
 
-const estimate = createTitledObjectSchema('CapacityEstimate', {
+const estimate = z.object({
   kind: z.literal('estimate'),
   ...stageKey,
   at: z.iso.datetime(),
@@ -87,7 +86,7 @@ const moment = z.object({
   faults: z.array(faultListEntrySchema).readonly().optional(),
 })
 
-const requirement = createTitledObjectSchema('Requirement', {
+const requirement = z.object({
   id: z.string(),
   name: z.string(),
   trial: z.string().nullable(),
@@ -102,7 +101,7 @@ const requirement = createTitledObjectSchema('Requirement', {
 export type DesignRequirement = z.infer<typeof requirement>
 
 /** An import can supply results, so the verdict is validated. */
-export const designResultSchema = createTitledObjectSchema('DesignResult', {
+export const designResultSchema = z.object({
   kind: z.literal('result'),
   ...stageKey,
   at: z.iso.datetime(),
@@ -215,7 +214,7 @@ export const challengeMethods = {
 
 export const challengeEvents = {
   submissionProgress: {
-    payload: createUnvalidatedSchema<JudgingProgress>('JudgingProgress'),
+    payload: createUnvalidatedSchema<JudgingProgress>(),
     says: 'Reports each run of a submission to the window that submitted the design.',
   },
 }

@@ -1,9 +1,9 @@
 /** Methods for the copies of code that Orrery keeps before a reset and after a passed stage. */
 import { z } from 'zod'
-import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
+import { labIdSchema } from '../model/protocol/input-schemas.ts'
 import { diffHunksSchema } from './consent.ts'
 
-export const codeBackupSchema = createTitledObjectSchema('CodeBackup', {
+export const codeBackupSchema = z.object({
   /** The path of the backup's files in `backups/`. */
   id: z.string(),
   /**

@@ -1,7 +1,6 @@
 /** Methods for reviewing and approving code that came from a replay or an import. */
 import { z } from 'zod'
 import {
-  createTitledObjectSchema,
   inputSettingsFields,
   labIdSchema,
   runRequestFields,
@@ -17,7 +16,7 @@ export const diffHunksSchema = z.array(
   }),
 )
 
-const pendingFile = createTitledObjectSchema('PendingFile', {
+const pendingFile = z.object({
   /** Whether the file belongs to the lab, to the user's workspace, or to the run in the request. */
   origin: z.enum(['lab', 'workspace', 'run']),
   /** Present if the workspace is the answer to this exercise. */

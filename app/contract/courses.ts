@@ -2,16 +2,12 @@
 
 import { z } from 'zod'
 import type { CourseChapter } from '../content/course/parse-chapter.ts'
-import {
-  createTitledObjectSchema,
-  createUnvalidatedSchema,
-  labIdSchema,
-} from '../model/protocol/input-schemas.ts'
+import { createUnvalidatedSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 
 const place = { chapter: labIdSchema, section: z.string().max(200), at: z.iso.datetime() }
 const cards = z.array(z.object({ subject: z.string(), id: z.string() }))
 
-export const courseSummarySchema = createTitledObjectSchema('CourseSummary', {
+export const courseSummarySchema = z.object({
   id: z.string(),
   chapters: z.array(
     z.object({
@@ -37,9 +33,7 @@ export const courseSummarySchema = createTitledObjectSchema('CourseSummary', {
 export type CourseSummary = z.infer<typeof courseSummarySchema>
 export type ChapterSummary = CourseSummary['chapters'][number]
 
-const record = z
-  .object({ kind: z.enum(['read', 'position']), course: labIdSchema, ...place })
-  .meta({ title: 'CourseRecord' })
+const record = z.object({ kind: z.enum(['read', 'position']), course: labIdSchema, ...place })
 /** A line of `courses.jsonl`. */
 export type CourseRecord = z.infer<typeof record>
 
@@ -50,7 +44,7 @@ export const courseMethods = {
   openCourse: {
     params: z.strictObject({ course: labIdSchema }),
     result: z.object({
-      chapters: z.array(createUnvalidatedSchema<CourseChapter>('CourseChapter')),
+      chapters: z.array(createUnvalidatedSchema<CourseChapter>()),
     }),
     says: 'Returns the chapters of a course with their notes.',
   },

@@ -1,12 +1,11 @@
 /** The calls between the page and the desktop shell. In a browser, they fail as `invalid`. */
 import { z } from 'zod'
-import { createTitledObjectSchema } from '../model/protocol/input-schemas.ts'
 import { bytesSchema } from './import-export.ts'
 
 const noParams = z.strictObject({})
 const emptyResult = z.object({})
 
-const menuCommandSchema = createTitledObjectSchema('MenuCommand', {
+const menuCommandSchema = z.object({
   /** Choosing the item sends this ID with `menuCommand`, unless the item has a role. */
   id: z.string(),
   label: z.string(),

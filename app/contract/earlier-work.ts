@@ -1,12 +1,12 @@
 /** Methods for the user's work on a lab that has changed since. */
 import { z } from 'zod'
-import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
+import { labIdSchema } from '../model/protocol/input-schemas.ts'
 import { codeBackupSchema } from './code-backups.ts'
 import { diffHunksSchema } from './consent.ts'
 import { lessonAnswersSchema } from './study.ts'
 import { workspaceIdSchema } from './workspace-schema.ts'
 
-const earlierWork = createTitledObjectSchema('EarlierWork', {
+const earlierWork = z.object({
   lab: z.string(),
   /** The path of the files in the data folder. For a card, it is `cards.jsonl#<hash>`. */
   id: z.string(),
@@ -23,7 +23,7 @@ const earlierWork = createTitledObjectSchema('EarlierWork', {
 /** Stored files that the current version of their lab does not use. */
 export type EarlierWork = z.infer<typeof earlierWork>
 
-const copyTarget = createTitledObjectSchema('CopyTarget', {
+const copyTarget = z.object({
   workspace: workspaceIdSchema,
   /** The variant, or the title of the exercise. */
   title: z.string(),

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import type { GradingDoneReport } from '../model/protocol/exercise-types.ts'
 import {
   codeFileNameSchema,
-  createTitledObjectSchema,
   createUnvalidatedSchema,
   exerciseIdSchema,
   labIdSchema,
@@ -17,7 +16,7 @@ import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 
-const result = createTitledObjectSchema('ExerciseResult', {
+const result = z.object({
   ...exerciseKey,
   /** The hash of the exercise's starting code. */
   startingCode: z.string().optional(),
@@ -46,7 +45,7 @@ export const isExerciseResult = (value: unknown): value is ExerciseResult =>
 
 const files = z.record(z.string(), z.string())
 
-export const exerciseCodeSchema = createTitledObjectSchema('ExerciseCode', {
+export const exerciseCodeSchema = z.object({
   exercise: z.string(),
   /** The variant that supplies the files that `start` omits. */
   variant: z.string(),
@@ -87,7 +86,7 @@ export const exerciseMethods = {
   exerciseSolution: {
     params: z.strictObject(exerciseKey),
     result: z.object({
-      changes: z.array(createUnvalidatedSchema<DiffHunk>('Change')),
+      changes: z.array(createUnvalidatedSchema<DiffHunk>()),
       /** The Markdown answer to the task's closing question, or an empty string. */
       answer: z.string(),
     }),
@@ -102,11 +101,11 @@ export const exerciseMethods = {
 
 export const exerciseEvents = {
   judging: {
-    payload: createUnvalidatedSchema<SweepProgress>('SweepProgress'),
+    payload: createUnvalidatedSchema<SweepProgress>(),
     says: 'Reports grading progress to the window that requested it, several times per second.',
   },
   judged: {
-    payload: createUnvalidatedSchema<GradingDoneReport>('Judged'),
+    payload: createUnvalidatedSchema<GradingDoneReport>(),
     says: 'Reports the verdict on a submission and the failing run, if any. It is always the last event of grading.',
   },
 }

@@ -2,14 +2,13 @@
 import { z } from 'zod'
 import { maxEstimateLength } from '../content/guide/parse-estimate.ts'
 import {
-  createTitledObjectSchema,
   createUnvalidatedSchema,
   editBaseHashSchema,
   labIdSchema,
 } from '../model/protocol/input-schemas.ts'
 import type { SqlQueryResult } from '../model/protocol/sql-query.ts'
 
-export const guideSummarySchema = createTitledObjectSchema('GuideSummary', {
+export const guideSummarySchema = z.object({
   id: z.string(),
   /** The lab ID under which the guide's cards and their reviews are stored. */
   lab: z.string(),
@@ -42,7 +41,7 @@ export type GuideAnswer = z.infer<typeof answer>
 /** `question` is the displayed question, and `block` is the first visible block of the text. */
 const position = z.object({ kind: z.literal('position'), ...recordFields, block: z.int().min(0) })
 
-const record = z.union([answer, position]).meta({ title: 'GuideRecord' })
+const record = z.union([answer, position])
 /** A line of `guides.jsonl`. A later line overrides an earlier one. */
 export type GuideRecord = z.infer<typeof record>
 
@@ -62,7 +61,7 @@ export const guideMethods = {
   },
   queryGuide: {
     params: z.strictObject({ guide: labIdSchema, sql: z.string().max(100_000) }),
-    result: createUnvalidatedSchema<SqlQueryResult>('SqlAnswer'),
+    result: createUnvalidatedSchema<SqlQueryResult>(),
     says: 'Runs a read-only SQL query on the example database of a guide.',
   },
   executeSqlScript: {
@@ -70,7 +69,7 @@ export const guideMethods = {
       sql: z.string().max(100_000),
       earlierScripts: z.array(z.string().max(100_000)).max(100),
     }),
-    result: createUnvalidatedSchema<SqlQueryResult>('SqlAnswer'),
+    result: createUnvalidatedSchema<SqlQueryResult>(),
     says: 'Executes SQL scripts in an empty database, and returns the result of the last statement.',
   },
 }

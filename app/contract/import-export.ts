@@ -1,6 +1,5 @@
 /** The methods that export and import the user's data. */
 import { z } from 'zod'
-import { createTitledObjectSchema } from '../model/protocol/input-schemas.ts'
 import { findDataPathProblem } from './data-folder-paths.ts'
 
 /** Returns whether an export contains this path and an import accepts it. */
@@ -31,7 +30,7 @@ const skipReason = z.enum([
 /** Why a file is not exported or not imported. */
 export type FileSkipReason = z.infer<typeof skipReason>
 
-const skippedFile = createTitledObjectSchema('SkippedFile', {
+const skippedFile = z.object({
   file: z.string(),
   reason: skipReason,
   /** The colliding path or the file system's error. It is empty for the other reasons. */
@@ -39,7 +38,7 @@ const skippedFile = createTitledObjectSchema('SkippedFile', {
 })
 export type SkippedFile = z.infer<typeof skippedFile>
 
-const importedFile = createTitledObjectSchema('FileChange', {
+const importedFile = z.object({
   file: z.string(),
   action: z.enum(['added', 'merged', 'replaced', 'unchanged']),
   /** The import brings code into this file. */
@@ -59,9 +58,7 @@ export type ImportConflictChoice = z.infer<typeof conflictChoice>
 const importSummary = { files: z.array(importedFile), rejected: z.array(skippedFile) }
 export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
 
-export const bytesSchema = z
-  .custom<Uint8Array>((value) => value instanceof Uint8Array)
-  .meta({ title: 'Bytes' })
+export const bytesSchema = z.custom<Uint8Array>((value) => value instanceof Uint8Array)
 const offset = z.int().nonnegative()
 
 /** A window has at most one export and one import in progress. */

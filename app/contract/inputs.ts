@@ -1,7 +1,6 @@
 /** Methods for the inputs that the learner sends into the runs of a workspace. */
 import { z } from 'zod'
 import {
-  createTitledObjectSchema,
   editBaseHashSchema,
   faultListEntrySchema,
   labIdSchema,
@@ -9,7 +8,7 @@ import {
 } from '../model/protocol/input-schemas.ts'
 import { workspaceIdSchema } from './workspace-schema.ts'
 
-const savedInput = createTitledObjectSchema('SavedInput', {
+const savedInput = z.object({
   id: z.string().min(1).max(64),
   at: z.iso.datetime(),
   lab: labIdSchema,

@@ -1,10 +1,6 @@
 /** Methods for taking a design challenge as an interview. */
 import { z } from 'zod'
-import {
-  createTitledObjectSchema,
-  editBaseHashSchema,
-  labIdSchema,
-} from '../model/protocol/input-schemas.ts'
+import { editBaseHashSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { board, designResultSchema, stageKey } from './challenges.ts'
 
 const phase = z.enum(['clarify', 'estimate', 'model', 'design', 'discuss'])
@@ -23,7 +19,7 @@ const byPhase = (value: z.ZodNumber) =>
 const questionId = z.string().max(100)
 const { stage } = stageKey
 
-const record = createTitledObjectSchema('InterviewRecord', {
+const record = z.object({
   challenge: labIdSchema,
   /** Identifies the interview within its challenge. */
   startedAt: z.iso.datetime(),

@@ -36,7 +36,7 @@ export const liveMethods = {
 
 export const liveEvents = {
   live: {
-    payload: createUnvalidatedSchema<LiveEvent>('Live'),
+    payload: createUnvalidatedSchema<LiveEvent>(),
     says: 'Reports the addresses, the inputs, and the end of a live run. If it has started, this replaces `done`.',
   },
 }

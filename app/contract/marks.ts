@@ -1,9 +1,8 @@
 /** Methods for the passages that the learner has highlighted or annotated. */
 import { z } from 'zod'
-import { createTitledObjectSchema } from '../model/protocol/input-schemas.ts'
 import { maxMarkNoteLength, maxQuoteLength } from './size-limits.ts'
 
-const mark = createTitledObjectSchema('Mark', {
+const mark = z.object({
   id: z.string().min(1).max(64),
   at: z.iso.datetime(),
   /** The address of the lesson, the course note, or the section of a notebook. */

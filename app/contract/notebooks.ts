@@ -1,11 +1,7 @@
 /** Methods for the learner's own notes. A notebook is one opened file or folder. */
 import { z } from 'zod'
 import type { CourseNote } from '../content/course/parse-chapter.ts'
-import {
-  createTitledObjectSchema,
-  createUnvalidatedSchema,
-  labIdSchema,
-} from '../model/protocol/input-schemas.ts'
+import { createUnvalidatedSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { bytesSchema } from './import-export.ts'
 
 const id = z.string().regex(/^[\w-]{1,64}$/)
@@ -14,20 +10,18 @@ const stamp = { notebook: id, at: z.iso.datetime() }
 /** A lab's ID, or null for no pairing. If it is absent, Orrery chooses. */
 const choice = labIdSchema.nullable().optional()
 
-const record = z
-  .discriminatedUnion('kind', [
-    z.object({
-      kind: z.literal('notebook'),
-      ...stamp,
-      name,
-      isRemoved: z.boolean(),
-      /** Set if the user knows that the removal deletes the copy, which 0.7.0 did not do. */
-      deletesCopy: z.boolean().optional(),
-    }),
-    z.object({ kind: z.literal('position'), ...stamp, section: id }),
-    z.object({ kind: z.literal('pairing'), ...stamp, section: id, choice }),
-  ])
-  .meta({ title: 'NotebookRecord' })
+const record = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('notebook'),
+    ...stamp,
+    name,
+    isRemoved: z.boolean(),
+    /** Set if the user knows that the removal deletes the copy, which 0.7.0 did not do. */
+    deletesCopy: z.boolean().optional(),
+  }),
+  z.object({ kind: z.literal('position'), ...stamp, section: id }),
+  z.object({ kind: z.literal('pairing'), ...stamp, section: id, choice }),
+])
 /** A line of `notebooks.jsonl`. */
 export type NotebookRecord = z.infer<typeof record>
 export const isNotebookRecord = (value: unknown): value is NotebookRecord =>
@@ -59,7 +53,7 @@ export type NotebookAnchor = z.infer<typeof anchor>
 export const isNotebookAnchor = (value: unknown): value is NotebookAnchor =>
   anchor.safeParse(value).success
 
-const page = createTitledObjectSchema('NotebookPage', {
+const page = z.object({
   name,
   /** Each file has one page, or several if it is long. `section` is the first one of the page. */
   pages: z.array(z.object({ path: name, part: z.int(), section: id })),
@@ -148,7 +142,7 @@ export const notebookMethods = {
       heading: z.string().max(2_000),
       markdown: z.string().max(10_000),
     }),
-    result: z.object({ note: createUnvalidatedSchema<CourseNote>('CourseNote').nullable() }),
+    result: z.object({ note: createUnvalidatedSchema<CourseNote>().nullable() }),
     says: 'Returns the course note of a lab that best fits a section of the user’s notes.',
   },
 }

@@ -3,7 +3,6 @@ import { z } from 'zod'
 import { promptNames } from '../design/model/prompts.ts'
 import type { ModelTestResult, StoredModelTest } from '../design/model/test-types.ts'
 import {
-  createTitledObjectSchema,
   createUnvalidatedSchema,
   labIdSchema,
   sourceTextSchema,
@@ -13,7 +12,7 @@ import { designMode, designSource } from './challenges.ts'
 const challenge = labIdSchema
 const named = { id: z.string(), title: z.string(), summary: z.string() }
 
-export const ownDesignSummarySchema = createTitledObjectSchema('OwnDesignSummary', {
+export const ownDesignSummarySchema = z.object({
   ...named,
   /** The lab ID under which the design opens. */
   lab: z.string(),
@@ -60,7 +59,7 @@ export const ownDesignMethods = {
   testOwnDesign: {
     params: z.strictObject({ challenge, ...designSource }),
     result: z.object({
-      result: createUnvalidatedSchema<ModelTestResult>('ModelTestResult').nullable(),
+      result: createUnvalidatedSchema<ModelTestResult>().nullable(),
       files: z.record(z.string(), z.string()),
     }),
     says: 'Tests the promises of a board, or those of the saved model against the user’s code, and returns the tested files. It stores the result, and reports its progress and is canceled like a submission.',
@@ -68,7 +67,7 @@ export const ownDesignMethods = {
   readOwnTest: {
     params: z.strictObject({ challenge, mode: designMode.optional() }),
     result: z.object({
-      test: createUnvalidatedSchema<StoredModelTest>('StoredModelTest').nullable(),
+      test: createUnvalidatedSchema<StoredModelTest>().nullable(),
     }),
     says: 'Returns the last test of a design’s board or, in the mode `code`, of its code, with the model and the board or code that it tested.',
   },

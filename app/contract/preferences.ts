@@ -53,7 +53,6 @@ export const preferencesSchema = z
     layout: jsonSchema.optional(),
   })
   .catchall(jsonSchema)
-  .meta({ title: 'Preferences' })
 export type Preferences = z.infer<typeof preferencesSchema>
 
 /** Changes one value, such as `['positions', 'retry']`. Null removes it. */

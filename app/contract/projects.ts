@@ -16,7 +16,7 @@ export const projectMethods = {
       grant: z.string().max(100).optional(),
     }),
     result: z.object({
-      project: createUnvalidatedSchema<ExportedProject>('ExportedProject'),
+      project: createUnvalidatedSchema<ExportedProject>(),
       folder: z.string().nullable(),
     }),
     says: 'Converts the code of a run to a Node.js project, or lists the lines that prevent it. With a `grant` from `chooseFolder`, it writes the project to a new folder there.',

@@ -1,6 +1,6 @@
 /** Methods for the run history. Each entry stores the inputs that reproduce a run. */
 import { z } from 'zod'
-import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
+import { labIdSchema } from '../model/protocol/input-schemas.ts'
 
 const summaryFields = {
   /** The title that the UI displayed for the run. */
@@ -16,7 +16,7 @@ const summaryFields = {
 /** The time at which a run ended, which is its unique key in the history. */
 export const runTimestampSchema = z.iso.datetime()
 
-const pastRun = createTitledObjectSchema('PastRun', {
+const pastRun = z.object({
   at: runTimestampSchema,
   ...summaryFields,
   lab: z.string(),

@@ -20,7 +20,7 @@ export const searchMethods = {
       shown: z.strictObject({ variant: variantIdSchema, file: z.string().max(200) }).optional(),
     }),
     result: z.object({
-      hits: z.array(createUnvalidatedSchema<SearchHit<SearchHitLocation>>('Hit')),
+      hits: z.array(createUnvalidatedSchema<SearchHit<SearchHitLocation>>()),
       /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),

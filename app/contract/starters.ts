@@ -36,13 +36,13 @@ export interface StarterStatus {
 
 const exerciseKey = { lab: labIdSchema, exercise: exerciseIdSchema }
 const starterKey = { ...exerciseKey, language: z.enum(starterLanguages) }
-const statusSchema = createUnvalidatedSchema<StarterStatus>('StarterStatus')
+const statusSchema = createUnvalidatedSchema<StarterStatus>()
 
 export const starterMethods = {
   openStarter: {
     params: z.strictObject(exerciseKey),
     result: z.object({
-      starter: createUnvalidatedSchema<OpenedStarter>('OpenedStarter').nullable(),
+      starter: createUnvalidatedSchema<OpenedStarter>().nullable(),
     }),
     says: 'Returns what a program must provide to solve an exercise, with the commands and the solution of each language. `starter` is null if the exercise has only TypeScript.',
   },

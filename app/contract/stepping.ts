@@ -52,7 +52,7 @@ export const steppingMethods = {
       question: questionSchema,
       isPreparation: z.boolean().optional(),
     }),
-    result: createUnvalidatedSchema<StepAnswer | StepRefusal>('StepAnswer'),
+    result: createUnvalidatedSchema<StepAnswer | StepRefusal>(),
     says: 'Repeats a finished run of this window with probes, and returns its steps or some of their values. The answer is refused if the fingerprint differs, or if `isPreparation` is set and other work needs the computer.',
   },
 } as const

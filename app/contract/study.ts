@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import {
-  createTitledObjectSchema,
   editBaseHashSchema,
   exerciseIdSchema,
   faultListSchema,
@@ -16,7 +15,7 @@ const { shape: schedule } = z
   .object(runRequestFields)
   .omit({ lab: true, base: true, inputs: true, withoutTraffic: true, liveRecording: true })
   .extend({ faults: faultListSchema })
-const brokenRun = createTitledObjectSchema('BrokenRun', {
+const brokenRun = z.object({
   /** The variant, scenario, seed, knobs, faults, and user code that reproduce the run. */
   ...schedule,
   exercise: exerciseIdSchema.optional(),
@@ -36,7 +35,7 @@ const brokenRun = createTitledObjectSchema('BrokenRun', {
 /** A failing run that is attached to a card. */
 export type FlashcardFailingRun = z.infer<typeof brokenRun>
 
-const review = createTitledObjectSchema('Review', {
+const review = z.object({
   lab: labIdSchema,
   question: z.string().min(1).max(1_000),
   /** The ID of the card, which identifies it after it has been reworded. */
@@ -44,13 +43,13 @@ const review = createTitledObjectSchema('Review', {
   grade: z.union([z.literal(1), z.literal(2), z.literal(3), z.literal(4)]),
   at: z.iso.datetime(),
 })
-const reviewTable = createTitledObjectSchema('ReviewTable', {
+const reviewTable = z.object({
   cards: z.array(review.pick({ lab: true, question: true, id: true })),
   /** One line for each review, with the index of its card, its grade, and its time. */
   lines: z.string(),
 })
 const question = z.string().min(1).max(1_000)
-const card = createTitledObjectSchema('StudyCard', {
+const card = z.object({
   lab: labIdSchema,
   question,
   /** The stable ID of a lab's card or of an edited custom card. */
@@ -75,7 +74,7 @@ export const isStudyCard = (value: unknown): value is StudyCard => card.safePars
 
 const answerText = z.string().min(1).max(2_000)
 /** Answers are stored by their text. */
-export const lessonAnswerSchema = createTitledObjectSchema('LessonAnswer', {
+export const lessonAnswerSchema = z.object({
   /** The user's answer, or null if the user skipped the question. */
   said: answerText.nullable(),
   /** The answer that the run confirmed, or null if it confirmed none. */
@@ -86,7 +85,7 @@ export type LessonAnswer = z.infer<typeof lessonAnswerSchema>
 /** Answers by question text. */
 export const lessonAnswersSchema = z.record(z.string(), lessonAnswerSchema)
 
-const reviewMaterial = createTitledObjectSchema('ReviewMaterial', {
+const reviewMaterial = z.object({
   labs: z.array(
     z.object({
       id: z.string(),

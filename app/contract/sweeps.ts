@@ -38,11 +38,11 @@ export const sweepMethods = {
 
 export const sweepEvents = {
   sweepProgress: {
-    payload: createUnvalidatedSchema<SweepProgress>('SweepProgress'),
+    payload: createUnvalidatedSchema<SweepProgress>(),
     says: 'Reports the progress of a sweep to the window that started it, several times per second.',
   },
   sweepDone: {
-    payload: createUnvalidatedSchema<SweepDoneReport>('SweepDone'),
+    payload: createUnvalidatedSchema<SweepDoneReport>(),
     says: 'Reports the result of a sweep, even if it was stopped. It is always the last event of a sweep.',
   },
 }

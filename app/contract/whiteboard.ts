@@ -23,7 +23,7 @@ export const whiteboardMethods = {
     params: z.strictObject({ challenge }),
     result: z.object({
       mode: designMode,
-      kit: createUnvalidatedSchema<Kit>('Kit'),
+      kit: createUnvalidatedSchema<Kit>(),
       start: board,
       /** The reference board of each stage. */
       references: boards,

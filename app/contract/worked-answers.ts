@@ -12,7 +12,7 @@ export const workedAnswerMethods = {
       markdown: z.string(),
       /** The product, its API, and its invariants, in Markdown. */
       requirements: z.string(),
-      kit: createUnvalidatedSchema<Kit>('Kit'),
+      kit: createUnvalidatedSchema<Kit>(),
       boards: z.array(
         z.object({
           name: z.string(),

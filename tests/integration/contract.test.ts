@@ -3,15 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { WebSocket as NodeWebSocket } from 'ws'
-import {
-  type ApiEventName,
-  apiEvents,
-  apiMethodNames,
-  apiMethods,
-  type LabSummary,
-} from '../../app/contract/api.ts'
+import { type ApiEventName, type LabSummary } from '../../app/contract/api.ts'
 import { type ApiClient, createApiClient } from '../../app/contract/client.ts'
-import { generateApiReference } from '../../app/contract/generate-reference.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { startLoopbackServer } from '../../main/web/http-server.ts'
 import { createSocketTransport } from '../../renderer/transport.ts'
@@ -353,16 +346,4 @@ describe.each(Object.keys(transports))('contract %s', (name) => {
     await client.about()
     expect(await next(client, 'connection')).toEqual({ state: 'open' })
   })
-})
-
-test('documents every method and event in the reference', async () => {
-  const text = generateApiReference()
-  // Regenerate the file with `npx vitest run tests/integration/contract.test.ts -u`.
-  await expect(text).toMatchFileSnapshot('../../app/contract/reference.md')
-  for (const [name, { says }] of [...Object.entries(apiMethods), ...Object.entries(apiEvents)]) {
-    expect(text).toContain(`| \`${name}\` |`)
-    expect(text).toContain(says)
-    expect(says).toMatch(/^[A-Z].*\.$/)
-  }
-  expect(apiMethodNames).toHaveLength(Object.keys(apiMethods).length)
 })

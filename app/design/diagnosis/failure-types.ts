@@ -30,8 +30,8 @@ const place = z.discriminatedUnion('type', [
   z.object({ type: z.literal('hop'), route: text, index: z.int() }),
 ])
 
-const withShape = <Value>(title: string, shape: z.ZodType) =>
-  z.custom<Value>((value) => shape.safeParse(value).success).meta({ title })
+const withShape = <Value>(shape: z.ZodType) =>
+  z.custom<Value>((value) => shape.safeParse(value).success)
 
 /** A fact about one row of a story. `other` is the event of a row that it refers to. */
 const finding = z.object({
@@ -70,20 +70,18 @@ const finding = z.object({
 })
 export type Finding = z.infer<typeof finding>
 
-export const designFailureSchema = z
-  .object({
-    /** The ID of the requirement that the story is about. */
-    requirement: text,
-    story: withShape<Story>('Story', story),
-    /** The API method with which the story starts. */
-    operation: text.optional(),
-    /** The decisions that the story passed through. For a design in code, they are machines. */
-    places: z.array(withShape<BoardPlace>('BoardPlace', place)).default([]),
-    /** Whether those decisions themselves produced the findings. */
-    isConclusive: z.boolean().default(false),
-    /** Present if a saturated machine delayed the work that the story is about. */
-    isOverload: z.boolean().optional(),
-    findings: z.array(finding).default([]),
-  })
-  .meta({ title: 'DesignFailure' })
+export const designFailureSchema = z.object({
+  /** The ID of the requirement that the story is about. */
+  requirement: text,
+  story: withShape<Story>(story),
+  /** The API method with which the story starts. */
+  operation: text.optional(),
+  /** The decisions that the story passed through. For a design in code, they are machines. */
+  places: z.array(withShape<BoardPlace>(place)).default([]),
+  /** Whether those decisions themselves produced the findings. */
+  isConclusive: z.boolean().default(false),
+  /** Present if a saturated machine delayed the work that the story is about. */
+  isOverload: z.boolean().optional(),
+  findings: z.array(finding).default([]),
+})
 export type DesignFailure = z.infer<typeof designFailureSchema>

@@ -73,31 +73,29 @@ const period = z.object({
 })
 export type MeasuredPeriod = z.infer<typeof period>
 
-export const designMeasurementsSchema = period
-  .extend({
-    trial: z.string(),
-    actionsPerSecond: z.number(),
-    /** The trial's limit on the P99 latency. */
-    limitMs: z.number(),
-    /** The rows at the end of the run. `service` can be a shard, such as `ledger-0`. */
-    tables: z.array(z.object({ service: z.string(), table: z.string(), rows: z.number() })),
-    /** The resource that limits the design, and the arrow that uses most of it. */
-    exhausted: z
-      .object({
-        machine: z.string(),
-        resource: z.enum(['cpu', 'database', 'broker', 'memory', 'cache-memory', 'consumers']),
-        from: z.string().optional(),
-        ...routePosition,
-        /** The step or handler that takes the largest share of the machine's busy time. */
-        costliest: z
-          .object({ name: z.string(), share: z.number(), rows: examinedRowsSchema.optional() })
-          .optional(),
-      })
-      .nullable(),
-    /** The P99 latency over time, from the start of the run to the end of its traffic. */
-    latencies: z.array(z.object({ atMs: z.number(), p99Ms: z.number().nullable() })),
-    /** For a preview with a crash, the consecutive parts of the period. Otherwise, it is empty. */
-    frames: z.array(period),
-  })
-  .meta({ title: 'DesignMeasurements' })
+export const designMeasurementsSchema = period.extend({
+  trial: z.string(),
+  actionsPerSecond: z.number(),
+  /** The trial's limit on the P99 latency. */
+  limitMs: z.number(),
+  /** The rows at the end of the run. `service` can be a shard, such as `ledger-0`. */
+  tables: z.array(z.object({ service: z.string(), table: z.string(), rows: z.number() })),
+  /** The resource that limits the design, and the arrow that uses most of it. */
+  exhausted: z
+    .object({
+      machine: z.string(),
+      resource: z.enum(['cpu', 'database', 'broker', 'memory', 'cache-memory', 'consumers']),
+      from: z.string().optional(),
+      ...routePosition,
+      /** The step or handler that takes the largest share of the machine's busy time. */
+      costliest: z
+        .object({ name: z.string(), share: z.number(), rows: examinedRowsSchema.optional() })
+        .optional(),
+    })
+    .nullable(),
+  /** The P99 latency over time, from the start of the run to the end of its traffic. */
+  latencies: z.array(z.object({ atMs: z.number(), p99Ms: z.number().nullable() })),
+  /** For a preview with a crash, the consecutive parts of the period. Otherwise, it is empty. */
+  frames: z.array(period),
+})
 export type DesignMeasurements = z.infer<typeof designMeasurementsSchema>

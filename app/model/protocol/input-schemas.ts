@@ -310,18 +310,10 @@ export const jsonSchema: z.ZodType<Json, Json> = z.json()
 
 /**
  * Accepts any object without validating its contents. Use it for values that Orrery itself
- * produced, which may contain a million rows. `name` is the type name in the API reference.
+ * produced, which may contain a million rows.
  */
-export function createUnvalidatedSchema<T extends object>(name: string): z.ZodType<T, T> {
-  return z.custom<T>((value) => typeof value === 'object' && value !== null).meta({ title: name })
-}
-
-/** Creates an object schema with a title for the API reference. */
-export function createTitledObjectSchema<S extends z.core.$ZodLooseShape>(
-  name: string,
-  fields: S,
-): z.ZodObject<S> {
-  return z.object(fields).meta({ title: name })
+export function createUnvalidatedSchema<T extends object>(): z.ZodType<T, T> {
+  return z.custom<T>((value) => typeof value === 'object' && value !== null)
 }
 
 export const appVersionSchema = z.string().regex(/^\d[\w.+-]{0,63}$/)
