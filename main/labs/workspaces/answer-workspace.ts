@@ -24,7 +24,7 @@ import {
 } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LabWorkspace } from './lab-workspace.ts'
-import { type StartingPoint, type Workspace } from './workspace.ts'
+import type { StartingPoint, Workspace } from './workspace.ts'
 
 type Exercise = Pick<LabDescription['exercises'][number], 'id' | 'variant' | 'editable' | 'start'>
 

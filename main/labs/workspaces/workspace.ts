@@ -59,7 +59,7 @@ export function canSaveFile(workspace: Workspace, file: string): boolean {
 /** The name of the variant that consists of the user's edited files. */
 export const userVariantId = 'mine'
 
-/** Whether a variant stands for the code of a workspace, which a request has in `base` and `code`. */
+/** Whether a variant stands for the code of a workspace, which is in `base` and `code`. */
 export const isWorkspaceVariant = (variant: string): boolean =>
   variant === userVariantId || variant === 'starting-code'
 
