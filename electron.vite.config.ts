@@ -54,6 +54,7 @@ export default defineConfig({
           'index-content': fromRoot('main/labs/precompute-content-index.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
           record: fromRoot('main/labs/record-opening-runs.ts'),
+          'record-verdicts': fromRoot('main/labs/record-board-verdicts.ts'),
         },
       },
     },

@@ -1,10 +1,11 @@
 /** Creates correct answers to exercises, and measures how long the app grades them. */
+
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import type { ApiTransport } from '../app/contract/client.ts'
+import { createSupervisor } from '../app/judge/create-supervisor.ts'
 import type { GradingDoneReport } from '../app/model/protocol/exercise-types.ts'
 import { buildAnswerCode } from '../app/simulation/judging/exercise/exercise-files.ts'
-import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
 import { readLabFiles } from '../workers/read-labs.ts'
 import { followLink } from './desktop-app.ts'

@@ -1,4 +1,5 @@
 /** Measures the live outbox, with the lesson's polling interval, from a client in this process. */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -8,8 +9,8 @@ import { createInterface } from 'node:readline'
 import { setTimeout } from 'node:timers/promises'
 import { parseReplay } from '../app/analysis/replay/parse-replay.ts'
 import { type Replay, replayToRunSpec } from '../app/analysis/replay/replay-format.ts'
+import { createSupervisor } from '../app/judge/create-supervisor.ts'
 import type { RunResult, RunSpec } from '../app/model/protocol/run-types.ts'
-import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
 import { readLabFiles } from '../workers/read-labs.ts'
 import { measureProcessTreeCpuMs, readProcessTreeMb } from './process-tree.ts'

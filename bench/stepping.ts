@@ -1,10 +1,11 @@
 /** Measures how long a learner waits for the first values of a run, and for a further step. */
+
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { SteppedRun } from '../app/analysis/stepping/stepped-run.ts'
+import { createSupervisor } from '../app/judge/create-supervisor.ts'
 import { TraceReader } from '../app/model/trace/reader.ts'
 import { askAboutSteps } from '../app/simulation/supervisor/ask-about-steps.ts'
-import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
 import { listLabIds, readLabFiles } from '../workers/read-labs.ts'
 import { followLink, launchOnStartPage, withDesktopApp } from './desktop-app.ts'

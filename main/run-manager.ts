@@ -11,8 +11,9 @@ import type { StepAnswer, StepQuestion, StepRefusal } from '../app/model/protoco
 import type { SweepSpec } from '../app/model/protocol/sweep-types.ts'
 import { askAboutSteps } from '../app/simulation/supervisor/ask-about-steps.ts'
 import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-process-job.ts'
-import type { RecordedRun, Supervisor } from '../app/simulation/supervisor/supervisor.ts'
+import type { Supervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../app/simulation/supervisor/sweep-and-shrink.ts'
+import { countJudgingProcesses } from '../workers/count-judging-processes.ts'
 
 /** Each run is a process that can use one core and one gigabyte of memory. */
 const maxRuns = 4
@@ -49,7 +50,6 @@ export class RunManager {
     StartedRun & { caller: ApiCallerWindow; known: ReplayedRunOutcome }
   >()
   readonly #runsByCaller = new WeakMap<ApiCallerWindow, Set<number>>()
-  readonly #findExecutedRun: (spec: RunSpec) => RecordedRun | undefined
   /**
    * Recordings take turns, so that they use one process. That of a newer run stops an older one.
    */
@@ -57,8 +57,7 @@ export class RunManager {
   #recording: { run: number; isPreparation: boolean; job: LabProcessJobHandle<unknown> } | null =
     null
 
-  constructor(supervisor: Supervisor, findExecutedRun: (spec: RunSpec) => RecordedRun | undefined) {
-    this.#findExecutedRun = findExecutedRun
+  constructor(supervisor: Supervisor) {
     this.#supervisor = supervisor
   }
 
@@ -84,10 +83,7 @@ export class RunManager {
       else if (concealer && report.type === 'done') report = concealer.concealDone(report)
       forwardReport(report, job.id, caller)
     }
-    const job = this.#supervisor.run(spec, onReport, {
-      recorded: this.#findExecutedRun(spec),
-      isBackground,
-    })
+    const job = this.#supervisor.run(spec, onReport, { isBackground })
     return this.#trackJob(job, caller)
   }
 
@@ -98,9 +94,13 @@ export class RunManager {
     onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
     this.#checkCapacity()
-    const job = this.#supervisor.grade({ ...spec, processes: availableParallelism() }, (report) => {
-      if (report.type === 'sweep-progress') caller.emit('judging', report)
-      if (report.type !== 'judged') return
+    const job = this.#supervisor.grade(
+      { ...spec, processes: countJudgingProcesses() },
+      (progress) =>
+        // The first step is announced before the job has its ID.
+        queueMicrotask(() => caller.emit('judging', { run: job.id, ...progress })),
+    )
+    void job.done.then((report) => {
       this.#untrackJob(job.id, caller)
       onVerdict(report.verdict)
       caller.emit('judged', report)

@@ -34,6 +34,7 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
 const stampsFile = path.join(out, '.stamps.json')
 const descriptionsFile = path.join(out, 'main', 'descriptions.json')
+const engineFile = path.join(out, 'main', 'engine.txt')
 const recordedRunsFolder = path.join(out, 'main', 'runs')
 const commitFile = path.join(out, 'main', 'commit.txt')
 /** The key in the stamps file for the workers that computed the stored lab descriptions. */
@@ -299,6 +300,13 @@ async function buildDescriptions() {
   await run([path.join(out, 'main', 'describe.js')])
 }
 
+/** A stored verdict is valid only for the programs and the content that these stamps cover. */
+function identifyEngine() {
+  const stamps = readStamps()
+  const inputs = `${stamps[describerKey]} ${stamps['the content index']}`
+  return createHash('sha256').update(inputs).digest('hex').slice(0, 32)
+}
+
 /**
  * Runs a Node.js program. Its output is shown only if it fails.
  * @param {readonly string[]} args
@@ -370,6 +378,14 @@ const targets = [
     stamp: () => hashFiles([...listMainPrograms(), ...listContent()]),
     hasOutput: () => existsSync(path.join(out, 'main', 'search-index.bin')),
     build: () => run([path.join(out, 'main', 'index-content.js')]),
+  },
+  {
+    name: 'backend',
+    title: 'the identity of the engine',
+    needs: ['the content index'],
+    stamp: identifyEngine,
+    hasOutput: () => existsSync(engineFile),
+    build: async () => writeFileSync(engineFile, identifyEngine()),
   },
   {
     // The commit is not part of a bundle, so a new commit rebuilds nothing else.

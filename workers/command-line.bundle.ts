@@ -1,7 +1,7 @@
 /** Parses and executes a command. `cli.ts` loads this bundle. */
+import { createSupervisor } from '../app/judge/create-supervisor.ts'
 import type { CommandLineHost } from '../app/simulation/supervisor/command-line-host.ts'
 import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-process-job.ts'
-import { createSupervisor } from '../app/simulation/supervisor/supervisor.ts'
 import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
 import type { CliRequest } from './cli/args/parsed-command-types.ts'

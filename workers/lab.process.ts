@@ -75,8 +75,8 @@ worker.on('message', (message: SimulationThreadMessage) => {
     // A snapshot refers to rows, which must arrive first.
     else if ('snapshot' in message.report) forwarder.flush(true)
     send(message.report)
-    if (/^(done|sweep-done|judged|described)$/.test(message.report.type)) openCommandCount--
-    if (!/^(done|sweep-done|judged)$/.test(message.report.type)) return
+    if (/^(done|sweep-done|task-done|described)$/.test(message.report.type)) openCommandCount--
+    if (!/^(done|sweep-done|task-done)$/.test(message.report.type)) return
     forwarder.end()
     sharedForwarder = null
   }
@@ -115,7 +115,7 @@ function sendHeartbeat(): void {
 scheduleHeartbeat()
 
 function handleCommand(command: LabProcessCommand): void {
-  const needsAnswer = !['stop', 'shared-run', 'live'].includes(command.type)
+  const needsAnswer = !['stop', 'live'].includes(command.type)
   if (command.type !== 'live') {
     const isUnwatched = command.type === 'run' && command.spec.live && !command.spec.history
     busyHeartbeatMs = isUnwatched ? unwatchedHeartbeatMs : heartbeatMs

@@ -1,4 +1,5 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
+
 import { parentPort, workerData } from 'node:worker_threads'
 import type {
   LabProcessCommand,
@@ -6,7 +7,7 @@ import type {
 } from '../app/model/protocol/lab-process-messages.ts'
 import { runOnServers } from './servers/coordinator/run-on-servers.ts'
 import { describeLab } from './simulation/describe-lab.ts'
-import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
+import { executeTask } from './simulation/execute-task.ts'
 import { executeLiveRun } from './simulation/live/execute-live-run.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { SimulationRunner } from './simulation/simulation-runner.ts'
@@ -25,7 +26,7 @@ const runner = new SimulationRunner(files)
 export const beforeResult: (() => void)[] = [runner.realm.saveCodeCache]
 
 function post(message: SimulationThreadMessage): void {
-  if (message.type === 'report' && /^(done|sweep-done|judged)$/.test(message.report.type))
+  if (message.type === 'report' && /^(done|sweep-done|task-done)$/.test(message.report.type))
     for (const task of beforeResult) task()
   port.postMessage(message)
 }
@@ -34,9 +35,6 @@ const runFunctions = { simulation: executeSingleRun, threads: runOnThreads, serv
 
 /** The last run that received a stop command, which may not have started yet. */
 let stoppedRun = 0
-/** The results that assistants have sent for the current grading job. */
-const sharedRuns = new Map<string, unknown>()
-let gradingRun = 0
 
 async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' }>): Promise<void> {
   runner.stopping = command.run === stoppedRun
@@ -55,8 +53,8 @@ async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' 
     case 'sweep':
       await executeSweep(runner, command.run, command.spec, post)
       break
-    case 'judge':
-      await gradeExerciseSubmission({ runner, run: command.run, post, sharedRuns }, command.spec)
+    case 'task':
+      await executeTask(runner, command.run, command.spec, post)
       break
     case 'describe':
       report({
@@ -89,12 +87,6 @@ port.on('message', (command: LabProcessCommand) => {
     runner.stopping = true
     return
   }
-  if (command.type === 'shared-run') {
-    if (command.run === gradingRun) sharedRuns.set(command.key, command.result)
-    return
-  }
-  gradingRun = command.run
-  sharedRuns.clear()
   void enqueue(() => handleCommand(command))
   void warmUp?.notifyActivity()
 })

@@ -19,6 +19,7 @@ import {
 } from '../app/content/lesson/resolve-run-reference.ts'
 import { createCachedLessonRunner } from '../app/content/lesson/run-cache.ts'
 import { verifyLinks } from '../app/content/lesson/verify-note.ts'
+import { listReasonsNotDone } from '../app/judge/verify-experiment.ts'
 import { parseNote } from '../app/model/lab/parse-note.ts'
 import type { LabDescription } from '../app/model/protocol/lab-description.ts'
 import type { LabFiles } from '../app/model/protocol/run-types.ts'
@@ -62,6 +63,7 @@ export function createNoteVerifier(
   const execute = createCachedLessonRunner(supervisor, lab, true)
   const complete = new Map<object, SteppedRun>()
   const runner: PanesRunner = {
+    listReasonsNotDone: (...given) => listReasonsNotDone(...given, description, runner),
     run: execute,
     async record(run, row) {
       const done = await execute(run)

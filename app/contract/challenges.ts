@@ -2,9 +2,9 @@
  * Methods for design challenges. A challenge also has a lab ID, with which `openLab`, `saveFile`,
  * `startRun`, and the consent methods work on the user's design.
  */
+
 import { z } from 'zod'
 import type { ChallengeSpec } from '../design/challenge/challenge-types.ts'
-import type { JudgingProgress } from '../design/challenge/verdict-types.ts'
 import { designFailureSchema } from '../design/diagnosis/failure-types.ts'
 import {
   designMeasurementsSchema,
@@ -20,6 +20,7 @@ import {
   seedSchema,
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
+import type { JudgeProgress } from '../model/protocol/task-types.ts'
 import { sourceWorkspaceField } from './workspace-schema.ts'
 
 const files = z.record(z.string(), z.string())
@@ -214,7 +215,7 @@ export const challengeMethods = {
 
 export const challengeEvents = {
   submissionProgress: {
-    payload: createUnvalidatedSchema<JudgingProgress>(),
+    payload: createUnvalidatedSchema<JudgeProgress>(),
     says: 'Reports each run of a submission to the window that submitted the design.',
   },
 }

@@ -1,4 +1,5 @@
 /** Methods for grading exercise submissions and showing solutions. */
+
 import { z } from 'zod'
 import type { GradingDoneReport } from '../model/protocol/exercise-types.ts'
 import {
@@ -10,7 +11,7 @@ import {
   revisionSchema,
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
-import type { SweepProgress } from '../model/protocol/sweep-types.ts'
+import type { JudgeProgress } from '../model/protocol/task-types.ts'
 import type { DiffHunk } from '../simulation/judging/exercise/solution-diff.ts'
 import { sourceWorkspaceField } from './workspace-schema.ts'
 
@@ -101,8 +102,8 @@ export const exerciseMethods = {
 
 export const exerciseEvents = {
   judging: {
-    payload: createUnvalidatedSchema<SweepProgress>(),
-    says: 'Reports grading progress to the window that requested it, several times per second.',
+    payload: createUnvalidatedSchema<JudgeProgress & { readonly run: number }>(),
+    says: 'Reports each run of a submission, and what has held so far, to the window that requested it.',
   },
   judged: {
     payload: createUnvalidatedSchema<GradingDoneReport>(),

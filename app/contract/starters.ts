@@ -1,4 +1,5 @@
 /** Methods for solving an exercise in another language. None of them starts a program. */
+
 import { z } from 'zod'
 import {
   type Starter,

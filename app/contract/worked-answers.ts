@@ -25,8 +25,12 @@ export const workedAnswerMethods = {
     says: 'Returns the text of a challenge’s worked answer, and its named boards with the trials that they run.',
   },
   runNamedBoard: {
-    params: z.strictObject({ challenge: labIdSchema, name: z.string().max(100) }),
+    params: z.strictObject({
+      challenge: labIdSchema,
+      name: z.string().max(100),
+      isPreparation: z.boolean().optional(),
+    }),
     result: z.object({ result: designResultSchema.nullable() }),
-    says: 'Judges a named board on its trials, and stores nothing. The window’s next call cancels it, and the result is then null.',
+    says: 'Judges a named board on its trials, or finds its stored verdict. It does not count as a submission. The window’s next call cancels it, and the result is then null. A preparation gives way to all other work, and only another preparation cancels it.',
   },
 }

@@ -36,6 +36,7 @@ export function guardSupervisorWithConsent(
       check(spec)
       return supervisor.run(spec, listener, options)
     },
+    keep: (spec, run) => supervisor.keep(spec, run),
     sweep: (spec, listener) => {
       check(spec.base)
       return supervisor.sweep(spec, listener)

@@ -114,6 +114,8 @@ async function connectBackend(
     contentIndexFile: paths.contentIndex,
     searchIndexFile: paths.searchIndex,
     recordedRunsFolder: paths.recordedRuns,
+    recordedVerdictsFolder: paths.recordedVerdicts,
+    engineFile: paths.engine,
     fork: createUtilityProcessFactory(paths.labProcess),
     commitFile: paths.commit,
     desktop: createDesktopHandlers(window, { dataFolder, log: log.path }),

@@ -1,5 +1,6 @@
 /** Judges designs, and stores the estimates and results of design challenges. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import type {
   ChallengeSummary,
@@ -14,21 +15,26 @@ import { getAnswerPath } from '../../app/design/answer/parse-answer.ts'
 import { prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
 import type { Challenge, DesignFiles } from '../../app/design/challenge/challenge-library.ts'
 import { countCalls } from '../../app/design/challenge/count-calls.ts'
-import { type DesignRun, readTrace } from '../../app/design/challenge/design-run.ts'
+import { readTrace } from '../../app/design/challenge/design-run.ts'
 import { findEstimatedTrial, hashDesign } from '../../app/design/challenge/design-workspace.ts'
 import { findFirstViolation } from '../../app/design/challenge/format-requirement.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import {
   findMeasuredPeriod,
   measureResourceUsage,
 } from '../../app/design/challenge/resource-usage.ts'
-import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
 import { measureDesign } from '../../app/design/diagnosis/measure-design.ts'
+import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { countJudgingProcesses } from '../../workers/count-judging-processes.ts'
+import { type BoardVerdicts, judgeAndExplain } from '../labs/board-verdicts.ts'
 import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts'
-import { type DesignService, rejectInvalidDesign } from '../labs/design-service.ts'
+import {
+  createChallengeRunner,
+  type DesignService,
+  rejectInvalidDesign,
+} from '../labs/design-service.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import { loadKitLibrary } from '../labs/load-kit-library.ts'
+import { listStageBoards } from '../labs/shipped-boards.ts'
 import type { ChallengeRecordStore } from '../storage/challenge-records.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
@@ -64,6 +70,7 @@ export function createChallengeHandlers(
   { challenges: records, boards, conflicts }: StudyStore,
   userFiles: UserFiles,
   labService: LabService,
+  verdicts: BoardVerdicts,
 ): Pick<ApiHandlers, keyof typeof challengeMethods> {
   const { backups } = userFiles
   const keepPassedDesign = (challenge: Challenge, stage: number, files: DesignFiles): void => {
@@ -125,26 +132,26 @@ export function createChallengeHandlers(
       const { files, drawn } = await designs
         .readDesign(challenge, params)
         .catch(rejectInvalidDesign)
-      let decisive: DesignRun | undefined
-      const verdict = await judgeDesign(
-        { challenge, files, stage, lastFailedTrial: findLastFailedTrial(records, params) },
-        {
-          run: designs.createRunner(challenge, group),
+      const lastFailedTrial = findLastFailedTrial(records, params)
+      const request = { challenge, files, drawn, stage, lastFailedTrial }
+      const stored = board && verdicts.find(request)
+      const verdict =
+        stored ??
+        (await judgeAndExplain(request, {
+          run: createChallengeRunner(challenge, group),
           processes: countJudgingProcesses(),
           onProgress: (progress) => caller.emit('submissionProgress', progress),
-          onDecisiveRun: (run) => {
-            decisive = run
-          },
-        },
-      )
+          onDecisiveRun: (run) => designs.keepJudgedRun(run),
+        }))
       if (group.isStopped) return { result: null }
-      if (decisive) designs.keepJudgedRun(decisive)
+      const isSame = (other: Board) => isDeepStrictEqual(other, board)
+      if (board && !stored && (await listStageBoards(challenge, stage)).some(isSame))
+        verdicts.keep(request, verdict)
       const result: DesignResult = {
         kind: 'result',
         at: new Date().toISOString(),
         designHash: hashDesign(files),
         ...verdict,
-        ...(decisive && explainRun(decisive, drawn)),
         ...(board && { board, files }),
       }
       if (params.isRehearsal) return { result }

@@ -1,4 +1,5 @@
 /** Creates, deletes, and tests the user's own designs. */
+
 import { randomBytes } from 'node:crypto'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
@@ -10,12 +11,16 @@ import { changeModel, createBlankBoard } from '../../app/design/model/edit-model
 import { exampleNames, readExample } from '../../app/design/model/examples.ts'
 import { type OwnChallenge, parseOwnBoard } from '../../app/design/model/own-challenge.ts'
 import { createPromptModel } from '../../app/design/model/prompts.ts'
-import { testModel } from '../../app/design/model/test-model.ts'
 import { modelLimits } from '../../app/design/vocabulary/model-types.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
+import { testModel } from '../../app/judge/plan-own-design.ts'
 import { countJudgingProcesses } from '../../workers/count-judging-processes.ts'
-import { type DesignService, rejectInvalidDesign } from '../labs/design-service.ts'
+import {
+  createChallengeRunner,
+  type DesignService,
+  rejectInvalidDesign,
+} from '../labs/design-service.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import { type OwnDesigns, summarizeOwnDesign } from '../labs/own-designs.ts'
 import { replaceDesignCode } from '../labs/replace-design-code.ts'
@@ -126,7 +131,7 @@ export function createOwnDesignHandlers(
       const result = await testModel(
         { challenge, model, ...design },
         {
-          run: designs.createRunner(challenge, group),
+          run: createChallengeRunner(challenge, group),
           processes: countJudgingProcesses(),
           onProgress: (progress) => caller.emit('submissionProgress', progress),
           onDecisiveRun: (run) => designs.keepJudgedRun(run),

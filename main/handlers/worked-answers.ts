@@ -4,29 +4,20 @@ import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { workedAnswerMethods } from '../../app/contract/worked-answers.ts'
 import { getAnswerPath } from '../../app/design/answer/parse-answer.ts'
-import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
-import type { DesignRun } from '../../app/design/challenge/design-run.ts'
 import { hashDesign } from '../../app/design/challenge/design-workspace.ts'
 import { formatRequirements } from '../../app/design/challenge/format-brief.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
-import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
-import type { NamedBoard } from '../../app/design/whiteboard/named-board-types.ts'
-import { changeBoard, listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
+import { listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
 import { countJudgingProcesses } from '../../workers/count-judging-processes.ts'
+import type { ExplainedVerdict } from '../labs/board-verdicts.ts'
+import { type BoardVerdicts, judgeAndExplain } from '../labs/board-verdicts.ts'
 import { getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { DesignService } from '../labs/design-service.ts'
-import { loadKitLibrary } from '../labs/load-kit-library.ts'
-
-async function buildNamedBoard(challenge: Challenge, named: NamedBoard) {
-  const { name, stage, base = stage, changes = {}, fails } = named
-  const { getReferenceBoard, getStartingBoard } = await loadKitLibrary()
-  const original = base === 0 ? getStartingBoard(challenge) : getReferenceBoard(challenge, base)
-  const trials = fails ? [fails[0]] : challenge.spec.stages[stage - 1]!.trials
-  return { name, stage, trials, board: changeBoard(original, changes) }
-}
+import { createChallengeRunner } from '../labs/design-service.ts'
+import { buildNamedBoard } from '../labs/shipped-boards.ts'
 
 export function createWorkedAnswerHandlers(
   designs: DesignService,
+  verdicts: BoardVerdicts,
 ): Pick<ApiHandlers, keyof typeof workedAnswerMethods> {
   const requireAnswer = (id: string) => {
     const challenge = designs.requireStage(id)
@@ -34,6 +25,8 @@ export function createWorkedAnswerHandlers(
     if (markdown === undefined) throw createOrreryError('not-found', `${id} has no worked answer.`)
     return { challenge, markdown }
   }
+  /** A click on a board waits for its preparation instead of starting again. */
+  const preparations = new Map<string, Promise<unknown>>()
   return {
     openWorkedAnswer: async ({ challenge: id }) => {
       const { challenge, markdown } = requireAnswer(id)
@@ -46,28 +39,30 @@ export function createWorkedAnswerHandlers(
         kit: await designs.requireKit(challenge),
       }
     },
-    runNamedBoard: async ({ challenge: id, name }, caller) => {
+    runNamedBoard: async ({ challenge: id, name, isPreparation }, caller) => {
       const { challenge } = requireAnswer(id)
       const named = listNamedBoards(challenge).find((item) => item.name === name)
       if (named === undefined) throw createOrreryError('not-found', `${id} has no board “${name}”.`)
-      const group = designs.begin('answer', caller)
+      if (isPreparation && process.env.ORRERY_COLD) return { result: null }
+      const group = designs.begin(isPreparation ? 'preparation' : 'answer', caller)
       const { stage, trials, board } = await buildNamedBoard(challenge, named)
-      const { files, drawn } = await designs.readDesign(challenge, { stage, board })
-      let decisive: DesignRun | undefined
-      const verdict = await judgeDesign(
-        { challenge, files, stage, practice: { trials, seed: 1 } },
-        {
-          run: designs.createRunner(challenge, group),
-          processes: countJudgingProcesses(),
-          onDecisiveRun: (run) => {
-            decisive = run
-          },
-        },
-      )
+      const design = await designs.readDesign(challenge, { stage, board })
+      const request = { challenge, stage, ...design, practice: { trials, seed: 1 } }
+      const judge = async (): Promise<ExplainedVerdict> => {
+        const processes = isPreparation ? 1 : countJudgingProcesses()
+        const run = createChallengeRunner(challenge, group)
+        const verdict = await judgeAndExplain(request, { run, processes })
+        verdicts.keep(request, verdict)
+        return verdict
+      }
+      const key = `${id} ${name}`
+      await preparations.get(key)
+      const judging = Promise.resolve(verdicts.find(request) ?? judge())
+      if (isPreparation) preparations.set(key, Promise.allSettled([judging]))
+      const verdict = await judging
       if (group.isStopped) return { result: null }
-      const explanation = decisive && explainRun(decisive, drawn)
-      const identity = { at: new Date().toISOString(), designHash: hashDesign(files) }
-      return { result: { kind: 'result', ...identity, ...verdict, ...explanation } }
+      const identity = { at: new Date().toISOString(), designHash: hashDesign(design.files) }
+      return { result: { kind: 'result', ...identity, ...verdict } }
     },
   }
 }

@@ -20,14 +20,13 @@ import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
 import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
-import type { RecordedRun, Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import { type ChallengeLabs, getChallengeLabId } from './challenge-labs.ts'
 import { loadKitLibrary } from './load-kit-library.ts'
-import { getRecordedRunName } from './recorded-runs.ts'
 import type { WorkspaceResolver } from './workspaces/workspace-resolver.ts'
 
-type Task = 'preview' | 'submission' | 'answer'
+type Task = 'preview' | 'submission' | 'answer' | 'preparation'
 
 /** Reports a mistake in a design as `invalid`. */
 export function rejectInvalidDesign(error: unknown): never {
@@ -39,13 +38,16 @@ const withLabId = (challenge: Challenge, spec: RunSpec): RunSpec => ({
   lab: { ...spec.lab, id: getChallengeLabId(challenge) },
 })
 
+export function createChallengeRunner(challenge: Challenge, group: DesignRunGroup): DesignRunner {
+  return (spec, ...listeners) => group.run(withLabId(challenge, spec), ...listeners)
+}
+
 export class DesignService {
   readonly #challenges: ChallengeLabs
   readonly #workspaces: WorkspaceResolver
   readonly #consent: ConsentManager
   readonly #supervisor: Supervisor
   readonly #tasks = new WeakMap<ApiCallerWindow, Map<Task, DesignRunGroup>>()
-  #judged: { readonly lab: string; readonly name: string; readonly run: RecordedRun } | undefined
 
   constructor(
     challenges: ChallengeLabs,
@@ -109,16 +111,13 @@ export class DesignService {
         for (const group of tasks.values()) group.stop()
       })
     }
-    this.#tasks.set(caller, tasks.set(task, new DesignRunGroup(this.#supervisor)))
-    return tasks.get(task)!
+    const group = new DesignRunGroup(this.#supervisor, { isBackground: task === 'preparation' })
+    this.#tasks.set(caller, tasks.set(task, group))
+    return group
   }
 
   cancel(task: Task, caller: ApiCallerWindow): void {
     this.#tasks.get(caller)?.get(task)?.stop()
-  }
-
-  createRunner(challenge: Challenge, group: DesignRunGroup): DesignRunner {
-    return (spec, ...listeners) => group.run(withLabId(challenge, spec), ...listeners)
   }
 
   /** Executes the first run that a submission would make of a trial. */
@@ -135,13 +134,6 @@ export class DesignService {
 
   /** Keeps the decisive run of the latest submission, so that it opens without being repeated. */
   keepJudgedRun({ design, spec, parts, report }: DesignRun): void {
-    const named = withLabId(design.challenge, spec)
-    const run = { trace: parts, done: report }
-    this.#judged = { lab: named.lab.id, name: getRecordedRunName(named), run }
-  }
-
-  findJudgedRun(spec: RunSpec): RecordedRun | undefined {
-    const { lab, name, run } = this.#judged ?? {}
-    return lab === spec.lab.id && name === getRecordedRunName(spec) ? run : undefined
+    this.#supervisor.keep(withLabId(design.challenge, spec), { trace: parts, done: report })
   }
 }

@@ -3,11 +3,13 @@
  * would compile all labs while the user is opening one. The descriptions of unchanged labs are
  * kept from the previous build. It also records the run that the first window shows.
  */
+
 import { chmodSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { demoLab, demoRun } from '../../app/content/lesson/opening-runs.ts'
-import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
+import { getRunKey } from '../../app/simulation/supervisor/run-store.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { resolveInstallPaths } from '../storage/paths.ts'
 import { LabRepository } from './lab-repository.ts'
@@ -30,7 +32,7 @@ for (const lab of labs) await catalogue.description(lab)
 await catalogue.flush()
 const demo = catalogue.shipped(demoLab)
 const spec = demo && { lab: demo.files, ...demoRun, history: true }
-if (spec && readRecordedRun(paths.recordedRuns, spec) === null)
+if (spec && readRecordedRun(paths.recordedRuns, getRunKey(spec)) === null)
   await recordRun(supervisor, paths.recordedRuns, spec)
 supervisor.close()
 // User files are private, but this file must be readable by users other than the installer.

@@ -2,17 +2,19 @@
  * A build step that records the runs of the course notes and of each lesson's first figure, so that
  * reading does not wait for a simulation. The runs of unchanged labs are kept from the last build.
  */
+
 import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { demoLab, demoRun } from '../../app/content/lesson/opening-runs.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
-import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { getRunKey } from '../../app/simulation/supervisor/run-store.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { resolveInstallPaths } from '../storage/paths.ts'
 import { LabRepository } from './lab-repository.ts'
 import { listReadingRuns } from './list-reading-runs.ts'
-import { getRecordedRunName, recordRun } from './recorded-runs.ts'
+import { getRecordingName, recordRun } from './recorded-runs.ts'
 
 const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
 const folder = paths.recordedRuns
@@ -29,7 +31,7 @@ const outdated = new Set(readdirSync(folder))
 const seen = new Set<string>()
 
 async function record(spec: RunSpec, queries: readonly string[] = []): Promise<void> {
-  const name = getRecordedRunName(spec)
+  const name = getRecordingName(getRunKey(spec))
   if (seen.has(name)) return
   seen.add(name)
   if (outdated.delete(name)) return

@@ -1,32 +1,25 @@
 /**
- * Stores the runs that the build executes in advance. A run is deterministic, so its reports are
- * valid for as long as its specification and the workers stay the same. The name of a file is the
- * hash of the specification, and the build removes the folder when the workers change.
+ * The files of the runs that the build executes in advance. The name of a file is the hash of its
+ * key in the store of runs, and the build removes the folder when the workers change.
  */
-import { createHash } from 'node:crypto'
+
+import { hash } from 'node:crypto'
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { stringifyLosslessJson } from '../../app/analysis/formats/lossless-json.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
-import type { TracePart } from '../../app/model/trace/format.ts'
-import type { RecordedRun, Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { hashLabCode } from '../../workers/hash-lab-code.ts'
+import { captureRun } from '../../app/simulation/supervisor/capture-run.ts'
+import type { RecordedRun } from '../../app/simulation/supervisor/run-store.ts'
+import { getRunKey } from '../../app/simulation/supervisor/run-store.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 
-/** Every setting is part of the name, unless it has the same effect as its absence. */
-export function getRecordedRunName({ lab, ...settings }: RunSpec): string {
-  const given = Object.entries(settings)
-    .map(([name, value]) => `${name}=${stringifyLosslessJson(value)}`)
-    .filter((setting) => !/^\w+=(undefined|false|\{\}|\[\])$/.test(setting))
-  const inputs = JSON.stringify([hashLabCode(lab), given.sort()])
-  return `${createHash('sha256').update(inputs).digest('hex')}.bin`
-}
+export const getRecordingName = (key: string): string => `${hash('sha256', key)}.bin`
 
 /** Returns null if the run was not recorded or its file is damaged. */
-export function readRecordedRun(folder: string, spec: RunSpec): RecordedRun | null {
-  const file = path.join(folder, getRecordedRunName(spec))
+export function readRecordedRun(folder: string, key: string): RecordedRun | null {
+  const file = path.join(folder, getRecordingName(key))
   try {
     return copyArrays(deserialize(gunzipSync(readFileSync(file))))
   } catch {
@@ -48,15 +41,12 @@ function copyArrays({ trace, done, ...run }: RecordedRun): RecordedRun {
 }
 
 /** Executes a run and its queries. Returns null if the run has an error. */
-async function captureRun(
+async function runWithQueries(
   supervisor: Supervisor,
   spec: RunSpec,
   queries: readonly string[],
 ): Promise<RecordedRun | null> {
-  const trace: TracePart[] = []
-  const done = await supervisor.run(spec, (report) => {
-    if (report.type === 'trace') trace.push(report)
-  }).done
+  const { trace, done } = await captureRun(supervisor, spec).done
   if (done.result.error !== null) return null
   const answers = new Map<string, SqlQueryResult>()
   for (const sql of new Set(queries)) {
@@ -73,9 +63,9 @@ export async function recordRun(
   spec: RunSpec,
   queries: readonly string[] = [],
 ): Promise<void> {
-  const run = await captureRun(supervisor, spec, queries)
+  const run = await runWithQueries(supervisor, spec, queries)
   if (run === null) return
-  const file = path.join(folder, getRecordedRunName(spec))
+  const file = path.join(folder, getRecordingName(getRunKey(spec)))
   mkdirSync(folder, { recursive: true })
   writeFileSync(`${file}.tmp`, gzipSync(serialize(run)))
   renameSync(`${file}.tmp`, file)

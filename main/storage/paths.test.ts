@@ -11,6 +11,8 @@ test('finds build output next to the entry point in a clone and outside the arch
     descriptions: path.normalize('/clone/out/main/descriptions.json'),
     commit: path.normalize('/clone/out/main/commit.txt'),
     recordedRuns: path.normalize('/clone/out/main/runs'),
+    recordedVerdicts: path.normalize('/clone/out/main/verdicts'),
+    engine: path.normalize('/clone/out/main/engine.txt'),
     contentIndex: path.normalize('/clone/out/main/content-index.bin'),
     searchIndex: path.normalize('/clone/out/main/search-index.bin'),
   })

@@ -16,6 +16,9 @@ export interface InstallPaths {
   readonly descriptions: string
   /** The folder of the runs that the build recorded. It can be missing. */
   readonly recordedRuns: string
+  readonly recordedVerdicts: string
+  /** A hash of everything that can affect a verdict. */
+  readonly engine: string
   /** The file that names the commit from which the app was built. */
   readonly commit: string
 }
@@ -36,6 +39,8 @@ export function resolveInstallPaths(entryFolder: string, resources?: string): In
     patterns: existsSync(shipped) ? shipped : path.join(path.dirname(out), 'patterns'),
     descriptions: path.join(entryFolder, 'descriptions.json'),
     recordedRuns: path.join(entryFolder, 'runs'),
+    recordedVerdicts: path.join(entryFolder, 'verdicts'),
+    engine: path.join(entryFolder, 'engine.txt'),
     commit: path.join(out, 'main', 'commit.txt'),
   }
 }

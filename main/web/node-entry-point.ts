@@ -82,6 +82,8 @@ async function start(settings: Settings): Promise<void> {
     contentIndexFile: paths.contentIndex,
     searchIndexFile: paths.searchIndex,
     recordedRunsFolder: paths.recordedRuns,
+    recordedVerdictsFolder: paths.recordedVerdicts,
+    engineFile: paths.engine,
     commitFile: paths.commit,
     fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })

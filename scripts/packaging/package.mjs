@@ -15,9 +15,10 @@ const packaging = path.join(root, 'scripts', 'packaging')
 const isWindows = process.platform === 'win32'
 const isLinux = process.platform === 'linux'
 
-const usage = 'npm run package -- [--electron-dist DIR] [--dir | --format FORMAT …]'
+const usage = 'npm run package -- [--electron-dist DIR] [--no-verdicts] [--dir | --format FORMAT …]'
 const { values, positionals } = parseCommandLine(usage, {
   'electron-dist': { type: 'string' },
+  'no-verdicts': { type: 'boolean', default: false },
   dir: { type: 'boolean', default: false },
   format: { type: 'string', multiple: true },
 })
@@ -92,6 +93,7 @@ function installBuilder() {
 function buildApp(electronOptions) {
   const installers = formats.filter((format) => format !== 'npm')
   run('node', ['scripts/build.mjs'])
+  if (!values['no-verdicts']) run('node', ['out/main/record-verdicts.js'])
   const builder = 'scripts/packaging/node_modules/electron-builder/cli.js'
   const target = installers.length === 0 ? ['--dir'] : []
   // A workflow passes a missing secret as an empty string, which the builder would read as a path.

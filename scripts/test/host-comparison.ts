@@ -4,6 +4,7 @@
  */
 import os from 'node:os'
 import path from 'node:path'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import {
   type CheckResult,
@@ -12,7 +13,7 @@ import {
   type RunSpec,
 } from '../../app/model/protocol/run-types.ts'
 import { readMachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
-import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { PrivateRabbitMq } from '../../workers/servers/infrastructure/private-rabbitmq.ts'

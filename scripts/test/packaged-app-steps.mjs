@@ -42,6 +42,7 @@ export function listPackagedAppSteps(environment) {
     createProgramStep('packaging', [
       'scripts/packaging/package.mjs',
       '--dir',
+      '--no-verdicts',
       '--electron-dist',
       electron,
     ]),

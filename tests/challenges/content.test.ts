@@ -7,7 +7,6 @@ import {
   formatRequirements,
   splitRequirements,
 } from '../../app/design/challenge/format-brief.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
 import {
   getKit,
@@ -15,6 +14,7 @@ import {
   getReferenceDesign,
 } from '../../app/design/whiteboard/kit-library.ts'
 import { flattenRoutes, resolveBoard } from '../../app/design/whiteboard/resolve-board.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { listLabIds } from '../../workers/read-labs.ts'

@@ -1,4 +1,5 @@
 /** Builds and judges the designs that test a challenge. The tests and the matrix share this. */
+
 import path from 'node:path'
 import {
   type Challenge,
@@ -7,7 +8,6 @@ import {
   removeUnusedFiles,
   selectFolder,
 } from '../../app/design/challenge/challenge-library.ts'
-import { type JudgingHost, judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import type { DesignVerdict } from '../../app/design/challenge/verdict-types.ts'
 import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
 import {
@@ -18,8 +18,10 @@ import {
 } from '../../app/design/whiteboard/kit-library.ts'
 import type { BoardChanges, NamedBoard } from '../../app/design/whiteboard/named-board-types.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
+import type { JudgingHost } from '../../app/judge/plan-design.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
-import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 
 export interface DesignCase {

@@ -1,7 +1,7 @@
 /** Draws designs on the empty board, as the editor does. */
+
 import { afterAll, describe, expect, test } from 'vitest'
 import { type Challenge, listStageTrials } from '../../app/design/challenge/challenge-library.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
@@ -9,6 +9,7 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
 import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
 import { flattenRoutes } from '../../app/design/whiteboard/resolve-board.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { removeTarget, setShards } from '../../renderer/screens/whiteboard/model/board-edits.ts'
 import { describeProblem } from '../../renderer/screens/whiteboard/model/describe-parts.ts'
 import { analyzeBoard } from '../../renderer/screens/whiteboard/model/design.ts'

@@ -1,8 +1,8 @@
 /** The explanation of a wrong board includes the decision that differs from the reference. */
+
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { type DesignRun, DesignRunGroup } from '../../app/design/challenge/design-run.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
 import { designFailureSchema } from '../../app/design/diagnosis/failure-types.ts'
@@ -12,6 +12,7 @@ import type { BoardPlace } from '../../app/design/whiteboard/board-types.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import type { NamedBoard } from '../../app/design/whiteboard/named-board-types.ts'
 import { changeBoard, listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { askAboutFailure } from '../../app/progress/interview/ask-about-failure.ts'
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
 import { isOverload } from '../../renderer/screens/whiteboard/model/classify-failure.ts'

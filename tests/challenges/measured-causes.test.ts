@@ -1,14 +1,15 @@
 /** An explanation leads to the measured cause, whichever requirement breaks first. */
+
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { DesignRun } from '../../app/design/challenge/design-run.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
 import { listViolations } from '../../app/design/diagnosis/list-violations.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import type { BoardChanges } from '../../app/design/whiteboard/named-board-types.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { createCaseJudge } from './design-cases.ts'

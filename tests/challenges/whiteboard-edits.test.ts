@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { SystemPart } from '../../app/design/challenge/edit-system.ts'
-import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { changeModel } from '../../app/design/model/edit-model.ts'
 import { parseOwnBoard } from '../../app/design/model/own-challenge.ts'
@@ -16,6 +15,7 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import { setMachineName } from '../../app/design/whiteboard/name-machine.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
 import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
+import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { assignSteps, releaseSteps } from '../../renderer/screens/whiteboard/model/assign-steps.ts'
 import {
   removeTarget,

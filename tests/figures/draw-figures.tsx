@@ -1,13 +1,15 @@
 /** Draws a lab's figures as static HTML, without building or starting the app. */
+
 import { renderToStaticMarkup } from 'react-dom/server'
 import { iterateLessonLinks } from '../../app/content/lesson/find-lesson-links.ts'
 import { parseMarkdownBlocks } from '../../app/content/lesson/parse-markdown-blocks.ts'
 import { type EventLink, resolveEventLink } from '../../app/content/lesson/resolve-event-link.ts'
 import { resolveFigureCue } from '../../app/content/lesson/resolve-figure-cue.ts'
 import { resolveRunReference } from '../../app/content/lesson/resolve-run-reference.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { FigureDrawing } from '../../renderer/panes/figure/FigureDrawing.tsx'
 import { clamp, createFrame, FigureRun } from '../../renderer/panes/figure/frame.ts'
 import {

@@ -15,7 +15,8 @@ async function report(body: string, fields = '') {
   const code = { 'shop.ts': createShop(body) }
   const { verdict } = await supervisor.grade({ lab, exercise: 'charge', code, explain: true }).done
   const result = createExerciseReport(description, description.exercises[0]!, verdict)
-  return { ...result, verdict, states: result.checklist.map(({ state }) => state) }
+  const states = result.checklist.map(({ state, hasHeldSoFar }) => (hasHeldSoFar ? 'held' : state))
+  return { ...result, verdict, states }
 }
 
 const checklist = `checklist: [
@@ -26,8 +27,8 @@ const checklist = `checklist: [
 
 test.each([
   ['', ['failed', 'untested', 'untested']],
-  [`if (order.amount <= 100) ${chargeOrder}`, ['met', 'failed', 'untested']],
-  [chargeLater, ['met', 'met', 'failed']],
+  [`if (order.amount <= 100) ${chargeOrder}`, ['held', 'failed', 'untested']],
+  [chargeLater, ['held', 'held', 'failed']],
   [chargeOrder, ['met', 'met', 'met']],
 ])('marks only what was tested for the answer "%s"', async (body, expected) => {
   expect((await report(body, checklist)).states).toEqual(expected)
@@ -123,7 +124,7 @@ test('does not report an expected error that the code catches', async () => {
 })
 
 test('derives a checklist, and grades a warm-up in one run', async () => {
-  expect((await report(chargeLater)).states).toEqual(['met', 'failed', 'untested'])
+  expect((await report(chargeLater)).states).toEqual(['held', 'failed', 'untested'])
   const { states, verdict } = await report(chargeLater, "level: 'warm-up'")
   expect([states, verdict.runs]).toEqual([['met'], 1])
 })

@@ -33,9 +33,9 @@ const grade = async (more: Partial<ExerciseSubmission> = {}) =>
   (await supervisor.grade({ lab, exercise, code, ...more }).done).verdict
 
 test('reports a failed run that can be reproduced exactly', async () => {
-  // Five runs pass. In the sixth, the process crashes after the third commit.
+  // The first run passes. In the second, the process crashes after the third commit.
   const { solved, runs, failed, variant, error } = await grade()
-  expect([solved, runs, variant, error]).toEqual([false, 6, 'pattern', null])
+  expect([solved, runs, variant, error]).toEqual([false, 2, 'pattern', null])
   const { check, because, event, problem, ...schedule } = failed!
   expect(because).toMatch(/^o-\d+ is stored, but was never held$/)
   expect(problem).toBeNull()
@@ -43,23 +43,21 @@ test('reports a failed run that can be reproduced exactly', async () => {
   expect(again.result.checks[0]).toMatchObject({ name: check, witness: { event, because } })
 })
 
-test('solves exercises without editable files on top of the earlier solutions', async () => {
-  const { solutions = [] } = await supervisor.describe(lab)
-  let shared = resolveVariantFiles(lab.files, 'pattern')!
-  const outcomes: boolean[] = []
-  for (const { exercise, edits } of solutions.slice(0, 2)) {
-    shared = { ...shared, ...applyExerciseEdits(shared, edits) }
-    outcomes.push((await grade({ exercise, code: shared, enoughEvents: 1 })).solved)
-  }
-  expect(outcomes).toEqual([true, true])
+test('an exercise without editable lets the answer change every file of its variant', async () => {
+  const { lab: description, solutions = [] } = await supervisor.describe(lab)
+  const files = resolveVariantFiles(lab.files, 'pattern')!
+  expect(description!.exercises[1]!.editable).toEqual(Object.keys(files))
+  const [{ exercise, edits }] = solutions.slice(1)
+  const code = applyExerciseEdits(files, edits)
+  expect((await grade({ exercise, code, scope: 'declared-trials' })).solved).toBe(true)
 })
 
 test('runs each trial at least once when the event budget is exhausted', async () => {
   const submission = { code: insertBefore("  })\n  metric.count('stored')", insertHeldEvent('tx')) }
-  // The exercise has one trial in addition to its scenario, and each of them has five seeds.
   const abbreviated = await grade({ ...submission, enoughEvents: 1 })
-  expect([abbreviated.solved, abbreviated.runs]).toEqual([true, 2])
-  expect((await grade(submission)).runs).toBe(10)
+  expect([abbreviated.solved, abbreviated.runs]).toEqual([true, 8])
+  expect(abbreviated.trials!.map(({ state }) => state)).not.toContain('unfinished')
+  // The exercise has one trial in addition to its scenario.
   expect((await grade({ ...submission, scope: 'declared-trials' })).runs).toBe(2)
 })
 
@@ -109,7 +107,7 @@ test('reports a submission that hangs or is stopped', async () => {
     },
   })
   expect(hung.error?.message).toMatch(/^Possible infinite loop at line 2/)
-  const work = supervisor.grade({ lab, exercise, code })
+  const work = supervisor.grade({ lab, exercise, code: insertBefore('  return { accepted', '') })
   work.stop()
   expect((await work.done).verdict.error?.code).toBe('stopped')
 })
@@ -128,7 +126,7 @@ test('grades a submission and shows the hint and solution on the command line', 
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
   expect(again).toMatch(/--scenario crash-between --seed 1 --exercise publish-holds/)
   const json = await runOrreryCli(...args, '--code', answer, '--json')
-  expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 6, failed: { seed: 1 } })
+  expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 2, failed: { seed: 1 } })
   rmSync(answer, { recursive: true })
   expect((await runOrreryCli(...args, '--hint')).out).toMatch(/the topic is a column/)
   const solution = await runOrreryCli(...args, '--solution')

@@ -74,7 +74,6 @@ test.each([
     "solution: [{ file: 'bank.ts', find: 'new Set()', put: '[]' }]",
     /changes bank\.ts, which is not/,
   ],
-  ['editable: undefined', /sets start but not editable/],
   ['trails: []', /has the unknown key 'trails'\. Did you mean 'trials'\?/],
   ['difficulty: 2', /has the unknown key 'difficulty'\. Valid keys: id, title/],
   ["editable: undefined, editible: ['shop.ts']", /Did you mean 'editable'\?/],

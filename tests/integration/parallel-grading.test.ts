@@ -1,10 +1,13 @@
-/** Compares grading with assistants, and with remembered results, with grading in a new process. */
+/** Compares grading in several processes, and with stored results, with grading in a new one. */
+
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
-import type { SharedGradingRun } from '../../app/model/protocol/lab-process-messages.ts'
+import type { LabProcessCommand } from '../../app/model/protocol/lab-process-messages.ts'
+import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import type { JudgeProgress } from '../../app/model/protocol/task-types.ts'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
-import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -12,51 +15,34 @@ import { repositoryRoot } from '../support/source-files.ts'
 import { sampleEvery } from '../support/test-scope.ts'
 
 const fork = createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold')
-/** This supervisor keeps no process, so nothing is remembered between its jobs. */
-const isolated = createRealSupervisor(0, 0)
-/** With this clock, every submission appears slow enough for assistants. */
+/** With this clock, every submission appears slow enough for several processes. */
 const clock = { ...systemClock, now: () => 1_000 * systemClock.now() }
-const parallel = createSupervisor({ fork, clock, spares: 0, keep: 3 })
-/** The next grading job of `supplied` receives these results before its first run ends. */
-let suppliedRuns: SharedGradingRun[] = []
-const supplied = createSupervisor({
-  clock: systemClock,
-  spares: 0,
-  fork: () => {
-    const child = fork()
-    return {
-      ...child,
-      send: (command) => {
-        child.send(command)
-        for (const result of suppliedRuns.splice(0)) child.send({ ...result, run: command.run })
-      },
-    }
-  },
-})
-afterAll(() => {
-  for (const supervisor of [isolated, parallel, supplied]) supervisor.close()
-})
-
-async function collectSharedRuns(spec: ExerciseSubmission): Promise<SharedGradingRun[]> {
-  const results: SharedGradingRun[] = []
-  for (const index of [0, 1]) {
-    await parallel.grade({ ...spec, assists: { index, of: 2 } }, (report) => {
-      if (report.type === 'shared-run') results.push(report)
-    }).done
-  }
-  return results
+const commands: LabProcessCommand[] = []
+const observeFork = () => {
+  const child = fork()
+  const send = (command: LabProcessCommand) => void (commands.push(command) && child.send(command))
+  return { ...child, send }
 }
+/** The tests share this supervisor and its store. */
+const shared = createSupervisor({ fork: observeFork, clock, spares: 0, keep: 3 })
+afterAll(() => shared.close())
 
 /** Returns the verdict, after confirming that it does not depend on who executes the runs. */
 async function gradeEveryWay(spec: ExerciseSubmission) {
-  const { verdict } = await isolated.grade(spec).done
-  expect((await parallel.grade({ ...spec, processes: 3 }).done).verdict).toEqual(verdict)
-  suppliedRuns = await collectSharedRuns(spec)
-  const answerRuns = new Set(
-    suppliedRuns.map(({ key }) => key).filter((key) => /^answer/.test(key)),
+  const isolated = createRealSupervisor()
+  const { verdict } = await isolated.grade(spec).done.finally(() => isolated.close())
+  expect((await shared.grade({ ...spec, processes: 3 }).done).verdict).toEqual(verdict)
+  expect((await shared.grade(spec).done).verdict).toEqual(verdict)
+  return verdict
+}
+
+/** Lists the runs that lab processes execute for a submission. */
+async function listExecutedRuns(spec: ExerciseSubmission): Promise<RunSpec[]> {
+  commands.length = 0
+  await shared.grade(spec).done
+  return commands.flatMap((command) =>
+    'spec' in command && 'seed' in command.spec ? [command.spec] : [],
   )
-  expect((await supplied.grade(spec).done).verdict).toEqual(verdict)
-  return { ...verdict, sharedCount: answerRuns.size }
 }
 
 const service = (body: string) => `import { handle, knob, sleep } from 'orrery'
@@ -93,10 +79,33 @@ const submit = (body: string): ExerciseSubmission => {
   return { lab, exercise: 'two', code: { 'shop.ts': service(body) }, explain: true }
 }
 
-test('assistants execute every run of a correct answer', async () => {
-  const { sharedCount, ...verdict } = await gradeEveryWay(submit('return 1 + 1'))
-  expect(verdict).toMatchObject({ error: null, solved: true, runs: sharedCount })
-  expect((await supplied.grade(submit('return 2')).done).verdict).toEqual(verdict)
+test('executes no run twice, and those of the reference for only one answer', async () => {
+  const verdict = await gradeEveryWay(submit('return 1 + 1'))
+  expect(verdict).toMatchObject({ error: null, solved: true })
+  expect(await listExecutedRuns(submit('return 1 + 1'))).toEqual([])
+  expect(await listExecutedRuns(submit('return 4 / 2'))).toHaveLength(verdict.runs)
+})
+
+test('runs the first seed of every trial before any second seed', async () => {
+  const seeds = (await listExecutedRuns(submit('return 6 / 3'))).map(({ seed }) => seed)
+  expect(seeds.lastIndexOf(1)).toBeLessThan(seeds.indexOf(2))
+})
+
+test('reports what has held so far, and how many runs remain', async () => {
+  const progress: JudgeProgress[] = []
+  await shared.grade(submit('return 8 / 4'), (step) => progress.push(step)).done
+  expect(progress[1]).toMatchObject({ done: 1, held: [] })
+  expect(progress[2]!.held).toContain('Every result is 2.')
+  expect(progress[2]!.total).toBeGreaterThan(20)
+  expect(progress.at(-1)!.total - progress.at(-1)!.done).toBe(1)
+})
+
+test('keeps the failed run for the window', async () => {
+  const { 0: trial, 1: traced, length } = await listExecutedRuns(submit('return 3'))
+  expect([length, trial!.history, traced!.history]).toEqual([2, undefined, true])
+  commands.length = 0
+  const { result } = await shared.run(traced!).done
+  expect([result.checks[0]!.witness!.because, commands]).toEqual(['The result was 3.', []])
 })
 
 test.each([
@@ -107,21 +116,14 @@ test.each([
   expect(failed).toMatchObject({ knobs: { step: 2 }, seed: 1, because: 'The result was 20.' })
 })
 
-test('uses a shared result instead of repeating the run, and only in its own job', async () => {
-  suppliedRuns = await collectSharedRuns(submit('return knob("step") === 3 ? 0 : 2'))
-  const grade = async () => (await supplied.grade(submit('return 1 + 1')).done).verdict
-  expect((await grade()).failed?.because).toBe('The result was 0.')
-  expect((await grade()).solved).toBe(true)
-})
-
 test('forgets the results of the reference solution when the lab changes', async () => {
   const spec = submit('return 2')
-  expect((await supplied.grade(spec).done).verdict.solved).toBe(true)
+  expect((await shared.grade(spec).done).verdict.solved).toBe(true)
   const files = {
     ...lab.files,
     'exercises.ts': lab.files['exercises.ts'].replace('!== 2', '!== 3'),
   }
-  const { verdict } = await supplied.grade({ ...spec, lab: { ...lab, files } }).done
+  const { verdict } = await shared.grade({ ...spec, lab: { ...lab, files } }).done
   expect(verdict.failed?.because).toBe('The result was 2.')
 })
 
@@ -130,7 +132,7 @@ test.each(sampleEvery(2, ['load-balancer', 'caching']))(
   { tags: 'slow', timeout: 300_000 },
   async (id) => {
     const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)
-    const { lab: description, solutions = [] } = await supplied.describe(lab)
+    const { lab: description, solutions = [] } = await shared.describe(lab)
     const exercise = description!.exercises.find(({ level }) => level === 'extension')!
     const { edits, wrong } = solutions.find((solution) => solution.exercise === exercise.id)!
     const results: boolean[] = []

@@ -2,13 +2,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
-import type { RaceTest } from '../../app/model/protocol/race-types.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { getExerciseStatus } from '../../workers/cli/grade/grade-status.ts'
-import { formatPassedRaceKey } from '../../workers/simulation/grading-runs.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
@@ -150,24 +147,6 @@ describe('race tests', () => {
     const { failed } = await grade('lock', racy)
     expect(failed).toMatchObject({ check: 'no deposit is lost', faults: [overlap] })
     expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 2 } })
-  })
-
-  test('an assistant shares only the race tests that pass', async () => {
-    const assist = async (code: string) => {
-      const spec = { lab, exercise: 'lock', seeds: 1, code: { 'wallet.ts': code } }
-      const races: RaceTest[] = []
-      const keys: string[] = []
-      const listen = (report: LabProcessReport) => {
-        if (report.type === 'trials-done') races.push(...report.races)
-        if (report.type === 'shared-run') keys.push(report.key)
-      }
-      const { failed } = (await supervisor.grade(spec, listen).done).verdict
-      await supervisor.grade({ ...spec, assists: { index: 0, of: 1, races } }, listen).done
-      return { keys, failed }
-    }
-    expect((await assist(locked)).keys).toHaveLength(2)
-    const { keys, failed } = await assist(racy)
-    expect(keys).not.toContain(formatPassedRaceKey(failed!))
   })
 
   test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {

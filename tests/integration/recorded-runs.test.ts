@@ -1,13 +1,16 @@
 /** Compares recorded runs with executed ones, and tests when a recording must not be used. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { PreparedRuns } from '../../main/labs/prepared-runs.ts'
-import { getRecordedRunName, readRecordedRun, recordRun } from '../../main/labs/recorded-runs.ts'
+import { runAndKeep } from '../../app/simulation/supervisor/capture-run.ts'
+import { getRunKey } from '../../app/simulation/supervisor/run-store.ts'
+import { type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { getRecordingName, readRecordedRun, recordRun } from '../../main/labs/recorded-runs.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
@@ -25,8 +28,9 @@ const spec: RunSpec = {
 }
 const live = createRealSupervisor()
 const fork = createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold')
-const findRecordedRun = (requested: RunSpec) => readRecordedRun(folder, requested)
-const recorded = createSupervisor({ fork, clock: systemClock, spares: 0, findRecordedRun })
+const readRecording = (key: string) => readRecordedRun(folder, key)
+const findRecordedRun = (requested: RunSpec) => readRecording(getRunKey(requested))
+const recorded = createSupervisor({ fork, clock: systemClock, spares: 0, readRecording })
 
 beforeAll(async () => {
   await recordRun(live, folder, spec)
@@ -70,6 +74,7 @@ test.each<[string, Partial<RunSpec>]>([
   ['code', { code: { 'order.ts': '' } }],
   ['faults', { withoutScenarioFaults: true }],
   ['host', { host: 'threads' }],
+  ['settings', { lab: { ...lab, files: { ...lab.files, 'settings.json': '{}' } } }],
   ['views', { lab: { ...lab, files: { ...lab.files, 'views.ts': '' } } }],
 ])('a change to the %s needs a new run', (_, change) => {
   expect(findRecordedRun({ ...spec, ...change })).toBeNull()
@@ -79,7 +84,7 @@ test('ignores a damaged file', async () => {
   const other = { ...spec, seed: 3 }
   await recordRun(live, folder, other)
   expect(findRecordedRun(other)).not.toBeNull()
-  writeFileSync(path.join(folder, getRecordedRunName(other)), 'damaged')
+  writeFileSync(path.join(folder, getRecordingName(getRunKey(other))), 'damaged')
   expect(findRecordedRun(other)).toBeNull()
 })
 
@@ -88,17 +93,25 @@ test('the numbers of a recorded run need no process', async () => {
   const question = { service: null, at: null, rows: 9, sql: 'select count(*) from events' }
   await recordRun(live, folder, other, [question.sql])
   const fork = () => expect.unreachable()
-  const offline = createSupervisor({ fork, clock: systemClock, spares: 0, findRecordedRun })
+  const offline = createSupervisor({ fork, clock: systemClock, spares: 0, readRecording })
   const { rows } = await offline.query(offline.run(other).id, other, question)
   offline.close()
   expect(rows).toEqual((await live.query(0, other, question)).rows)
 })
 
 test('a prepared run is kept only if it has finished, and only for the same request', async () => {
-  const prepared = new PreparedRuns(live)
-  const [, executed] = await Promise.all([prepared.add(spec), live.run(spec).done])
-  expect(prepared.take(spec)?.done.result.error ?? null).toBeNull()
-  await prepared.add(spec)
-  expect(prepared.take({ ...spec, seed: 2 })).toBeUndefined()
-  expect(prepared.take(spec)?.done.result.fingerprint).toBe(executed.result.fingerprint)
+  const wasExecuted = async (requested: RunSpec) => {
+    const types: string[] = []
+    await live.run(requested, ({ type }) => types.push(type)).done
+    return types.includes('progress')
+  }
+  const prepared = { ...spec, seed: 5 }
+  const prepare = () => runAndKeep(live, prepared, { isPreparation: true }).done
+  await Promise.all([prepare(), live.run(spec).done])
+  expect(await wasExecuted(prepared)).toBe(true)
+  await prepare()
+  expect([await wasExecuted(prepared), await wasExecuted({ ...spec, seed: 6 })]).toEqual([
+    false,
+    true,
+  ])
 })

@@ -2,11 +2,13 @@
  * Judges wrong and alternative answers to every experiment of the courses. A wrong answer does the
  * opposite of the task, or it is the simplest code that omits one of its conditions.
  */
+
 import { afterAll, expect, test } from 'vitest'
 import { findNoteRun } from '../../app/content/course/find-lesson-block.ts'
-import { listReasonsNotDone, locatePanes } from '../../app/content/course/verify-panes.ts'
+import { locatePanes } from '../../app/content/course/verify-panes.ts'
 import { resolveRunReference } from '../../app/content/lesson/resolve-run-reference.ts'
 import { createCachedLessonRunner } from '../../app/content/lesson/run-cache.ts'
+import { listReasonsNotDone } from '../../app/judge/verify-experiment.ts'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabCharts } from '../../workers/read-lab-charts.ts'

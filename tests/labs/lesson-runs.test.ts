@@ -1,4 +1,5 @@
 /** Follows every link and slider of every lesson, and checks which paragraphs read from its run. */
+
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { findSliders, iterateLessonLinks } from '../../app/content/lesson/find-lesson-links.ts'
@@ -12,8 +13,8 @@ import {
   resolveRunReference,
 } from '../../app/content/lesson/resolve-run-reference.ts'
 import type { LabContents } from '../../app/contract/api.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
-import { createSupervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { LabRepository } from '../../main/labs/lab-repository.ts'
 import { labStore } from '../../renderer/base/store/lab.ts'
 import {

@@ -1,11 +1,12 @@
 /** A program reaches no server that the shell or a `.env` file names, except with `--env`. */
+
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest'
-import type { ProgramVerdict } from '../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import type { ProgramVerdict } from '../../app/simulation/judging/exercise/program-report.ts'
 import { runOrreryCli, runOrreryCliIn } from '../support/build.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 import { canRunPrograms, programsFolder } from './run-program.ts'

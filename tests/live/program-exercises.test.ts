@@ -1,4 +1,5 @@
 /** `exercise --service` passes correct programs, fails wrong ones, and otherwise says why not. */
+
 import path from 'node:path'
 import { describe, expect, type TestContext, test } from 'vitest'
 import { showsLostUpdate } from '../../app/model/protocol/story-types.ts'

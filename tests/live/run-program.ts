@@ -1,7 +1,8 @@
 /** Runs the command line with one of the programs in `programs` in the place of a service. */
+
 import path from 'node:path'
 import { expect, type TestContext } from 'vitest'
-import type { ProgramVerdict } from '../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import type { ProgramVerdict } from '../../app/simulation/judging/exercise/program-report.ts'
 import { runOrreryCliIn } from '../support/build.ts'
 
 export const programsFolder = path.join(import.meta.dirname, 'programs')

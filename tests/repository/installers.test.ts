@@ -97,7 +97,7 @@ test.runIf(process.platform === 'linux')(
 )
 
 test.runIf(process.platform === 'linux')('a missing tool is reported before the build', () => {
-  const args = ['scripts/packaging/package.mjs', '--format', 'deb']
+  const args = ['scripts/packaging/package.mjs', '--format', 'deb', '--no-verdicts']
   const options = { cwd: repositoryRoot, env: { PATH: '/nowhere' }, encoding: 'utf8' } as const
   expect(spawnSync(process.execPath, args, options)).toMatchObject({
     status: 2,

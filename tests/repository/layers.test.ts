@@ -145,6 +145,9 @@ const layers: readonly Layer[] = [
       'app/design/diagnosis/',
       'app/design/answer/',
       'app/design/model/',
+      'app/judge/',
+      'app/model/protocol/task-types.ts',
+      'app/simulation/judging/exercise/program-report.ts',
       'app/contract/',
       'app/content/course/',
       'app/content/notebook/',
@@ -164,7 +167,6 @@ const layers: readonly Layer[] = [
       'app/content/search/',
       'app/content/starters/starter-types.ts',
       'app/simulation/judging/exercise/exercise-report.ts',
-      'app/simulation/judging/exercise/program-report.ts',
       'app/simulation/judging/exercise/exercise-task.ts',
       'app/simulation/judging/exercise/format-patch.ts',
       'app/simulation/judging/exercise/solution-diff.ts',
@@ -416,8 +418,8 @@ test('the subfolders of app, workers, main, and renderer have no import cycles',
 })
 
 test.each([
-  ['app', ['model', 'analysis', 'simulation', 'content', 'design', 'contract', 'progress']],
-  ['renderer', ['base', 'workspace', 'panes', 'screens', 'shell']],
+  ['app', 'model analysis simulation content design judge contract progress'.split(' ')],
+  ['renderer', 'base workspace panes screens shell'.split(' ')],
 ])('each layer of %s imports only from itself and the layers below it', (top, order) => {
   const getFolder = (file: string) => new RegExp(`^${top}/([^/]+)/`).exec(file)?.[1]
   const getLevel = (file: string) => order.indexOf(getFolder(file) ?? order[0]!)

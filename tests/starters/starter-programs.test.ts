@@ -1,4 +1,5 @@
 /** Builds every starter and solution with the printed commands, and judges one per language. */
+
 import { exec } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'

@@ -1,7 +1,9 @@
 /** Runs the built programs for integration tests. */
+
 import { execFile, spawn } from 'node:child_process'
 import path from 'node:path'
-import { createSupervisor, type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { createSupervisor } from '../../app/judge/create-supervisor.ts'
+import { type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { repositoryRoot } from './source-files.ts'
 

@@ -15,7 +15,10 @@ import {
 import { findExercise } from '../../app/simulation/judging/exercise/exercise-task.ts'
 import { PatchError } from '../../app/simulation/judging/exercise/parse-patch.ts'
 import { planProgramTrials } from '../../app/simulation/judging/exercise/plan-program-trials.ts'
-import { resolveGradedCode } from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
+import {
+  addDefaultEditable,
+  resolveGradedCode,
+} from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
 import {
   isRunProblem,
   loadLabDefinition,
@@ -66,7 +69,8 @@ function describeForProgram(
   const defining = selectDefiningLab(lab, variant)
   const definition = loadLabDefinition(realm, defining)
   if (isRunProblem(definition)) return { lab: null, error: definition }
-  const exercise = definition.exercises.find((candidate) => candidate.id === id)
+  const found = definition.exercises.find((candidate) => candidate.id === id)
+  const exercise = found && addDefaultEditable(lab.files, found)
   const code = exercise && resolveGradedCode({ lab, exercise: exercise.id, code: {} }, exercise)
   if (code !== undefined && isRunProblem(code)) return { lab: null, error: code }
   return {
@@ -78,8 +82,8 @@ function describeForProgram(
 
 function findSystemProblem(lab: LabDescription, system: LabDescription, id: string): string | null {
   const [exercise, ...others] = system.exercises
-  if (exercise?.id !== id || others.length > 0 || exercise.editable === undefined)
-    return `The file must export exactly one exercise, which has the ID '${id}' and sets editable.`
+  if (exercise?.id !== id || others.length > 0)
+    return `The file must export exactly one exercise, which has the ID '${id}'.`
   if ([exercise, ...system.scenarios].some(({ variant }) => variant !== patternVariantId))
     return 'An exercise with its own system has no variants. Remove variant from it and its scenarios.'
   if (lab.variants.includes(id) || findExercise(lab.exercises, id))
@@ -110,8 +114,9 @@ function describeDefinition(
   const description = realm.api.describeLab(definition, listVariantNames(lab.files), views)
   try {
     const exercises = description.exercises.map((exercise, index) => {
-      const { start } = resolveExerciseEdits(lab.files, definition.exercises[index]!)
-      return start === undefined ? exercise : { ...exercise, start }
+      const defined = addDefaultEditable(lab.files, definition.exercises[index]!)
+      const { start } = resolveExerciseEdits(lab.files, defined)
+      return { ...exercise, editable: defined.editable, ...(start && { start }) }
     })
     const solutions = definition.exercises.map((item) => collectExerciseAnswers(lab.files, item))
     const viewsError = isRunProblem(withViews) && { viewsError: formatViewsError(withViews) }

@@ -1,4 +1,5 @@
 /** Provides the run without inputs with which a run that has inputs is compared. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { getCheckId } from '../../app/model/lab/check-ids.ts'
 import {
@@ -15,6 +16,7 @@ import {
 import type { LiveInput, UnjudgeableInput, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import type { LabDefinition } from '../../app/simulation/definition/lab-definition.ts'
 import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
+import { getRunAbortProblem } from '../../app/simulation/judging/run-outcome.ts'
 import {
   attributeChecksToInputs,
   type Excuse,
@@ -27,7 +29,7 @@ import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import { isRunProblem } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
-import { getRunAbortProblem, runSweepSchedule } from './sweep/run-schedule.ts'
+import { runSweepSchedule } from './sweep/run-schedule.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /**

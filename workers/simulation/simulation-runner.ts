@@ -57,6 +57,14 @@ export function createTraceHash(): IncrementalHash {
   }
 }
 
+/** A run whose code is compiled and whose migrations are known. */
+export interface RehearsedRun {
+  readonly spec: RunSpec
+  readonly inputs: RunInputs
+  readonly plans: readonly DatabasePlan[]
+  readonly migrations: readonly ServiceMigration[]
+}
+
 /** A run whose databases are prepared. It can be executed repeatedly, as in a sweep. */
 export interface PreparedRun {
   readonly spec: RunSpec
@@ -107,13 +115,28 @@ export class SimulationRunner {
     recording?: TraceRecordingSetup,
     loading: (doing?: RunActivity) => void = () => {},
   ): Promise<PreparedRun | RunProblem> {
+    const rehearsed = await this.rehearse(spec, recording)
+    return isRunProblem(rehearsed) ? rehearsed : this.prepareDatabases(rehearsed, loading)
+  }
+
+  async rehearse(
+    spec: RunSpec,
+    recording?: TraceRecordingSetup,
+  ): Promise<RehearsedRun | RunProblem> {
     const inputs = buildRunInputs(this.realm, spec)
     if (isRunProblem(inputs)) return inputs
     const plans = this.planDatabases(inputs)
     if (isRunProblem(plans)) return plans
+    const migrations = plans.length === 0 ? [] : await this.discoverMigrations(inputs, recording)
+    return isRunProblem(migrations) ? migrations : { spec, inputs, plans, migrations }
+  }
+
+  /** Only the latest preparation is valid, because the next one can reuse its databases. */
+  async prepareDatabases(
+    { spec, inputs, plans, migrations }: RehearsedRun,
+    loading: (doing?: RunActivity) => void = () => {},
+  ): Promise<PreparedRun | RunProblem> {
     if (plans.length === 0) return { spec, inputs, databases: [] }
-    const migrations = await this.discoverMigrations(inputs, recording)
-    if (isRunProblem(migrations)) return migrations
     loading()
     const exposesTransactionIds = readsTransactionIds(inputs)
     const migrating = {

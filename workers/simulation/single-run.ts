@@ -23,6 +23,7 @@ import { listUnmatchedRequestWarnings } from '../../app/simulation/judging/unmat
 import { listAllLoads } from '../../app/simulation/session/expected-requests.ts'
 import type { TraceRecordingSetup } from '../../app/simulation/session/run-inputs.ts'
 import type { RunSession } from '../../app/simulation/session/run-session.ts'
+import { collectCaughtBugs } from './caught-bugs.ts'
 import { isRunProblem } from './compile-lab.ts'
 import { VerdictGuard } from './guard-verdicts.ts'
 import { collectLibraryVersions } from './library-versions.ts'
@@ -69,6 +70,7 @@ export async function executeSingleRun(
     return post(createDoneMessage(run, buildStartFailureReport(spec, ready, startMs)))
   const { session, changes } = ready
   const { recorder, metrics: runMetrics } = session.sim
+  const caughtBugs = spec.exercise === undefined ? undefined : collectCaughtBugs(session.sim)
   // A request belongs to the row that is written after it has been executed.
   const stopRecording = runner.pool.record(prepared.databases, spec.seed, () => recorder.count + 1)
   reportRunPhase(post, run, 'running', { sim: session.sim })
@@ -133,6 +135,7 @@ export async function executeSingleRun(
       shapes: tableDefinitions,
       changes,
       overlaps: outcome.overlaps,
+      ...(caughtBugs?.[0] && { caughtBugs }),
       functionCalls: Object.fromEntries(runMetrics.functionCalls),
       tableReads: Object.fromEntries(runMetrics.tableReads),
       ...views,

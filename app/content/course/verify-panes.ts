@@ -33,8 +33,6 @@ import { applyCodeChange } from '../lesson/code-change.ts'
 import { type CodeExcerpt, findCodeExcerpt } from '../lesson/code-excerpts.ts'
 import { type ResolvedRunReference, resolveRunReference } from '../lesson/resolve-run-reference.ts'
 import { findNoteStep, resolveNoteRequest } from './find-note-step.ts'
-import { judgeExperiment, type Shortfall } from './judge-experiment.ts'
-import { listOtherScenarios } from './list-other-scenarios.ts'
 import {
   listRemovedKnobs,
   type NoteEdit,
@@ -62,6 +60,12 @@ export interface PanesRunner {
   run(run: ResolvedRunReference & Pick<RunSpec, 'code' | 'faults'>): Promise<DoneRun>
   /** Records at least the request of the event at `row`. */
   record(run: ResolvedRunReference, row: number): Promise<SteppedRun>
+  /** Judges an answer to the experiment, and returns nothing if it is done. */
+  listReasonsNotDone(
+    attempt: LabFileMap,
+    located: LocatedPanes,
+    run: ResolvedRunReference,
+  ): Promise<string[]>
 }
 
 export interface PanesReport {
@@ -129,50 +133,16 @@ export async function verifyPanes(
   return { found: verifier.found, problems }
 }
 
-function unwrap<Value extends object>(valueOrProblem: Value | string): Value {
+export function unwrap<Value extends object>(valueOrProblem: Value | string): Value {
   if (typeof valueOrProblem === 'string') throw new Error(valueOrProblem)
   return valueOrProblem
 }
 
-const toChartRun = (done: DoneRun): ChartRun & DoneRun => ({
+export const toChartRun = (done: DoneRun): ChartRun & DoneRun => ({
   ...done,
   lastRow: done.trace.count,
   endMs: done.result.virtualMs,
 })
-
-function describeShortfall(shortfall: Shortfall): string {
-  if (shortfall.kind === 'check') return nameChange(shortfall.check)
-  if (shortfall.kind === 'renamed') return `it renames ${shortfall.rename.name}`
-  if (shortfall.kind === 'error') return `it throws "${shortfall.message}"`
-  const name = shortfall.kind === 'total' ? nameTotal(shortfall.goal) : 'the quantity'
-  const value = shortfall.value === undefined ? 'missing' : formatCostValue(shortfall.value)
-  return `${name} is ${value} instead of ${formatCostValue(shortfall.goal.after)}`
-}
-
-/** Judges an answer to a note's experiment as the window does, apart from any missing `await`. */
-export async function listReasonsNotDone(
-  attempt: LabFileMap,
-  { panes, charts, code: suggested }: LocatedPanes,
-  run: ResolvedRunReference,
-  lab: LabDescription,
-  runner: Pick<PanesRunner, 'run'>,
-): Promise<string[]> {
-  const codes = { original: {}, suggested, attempt }
-  const { shortfalls, failedIn } = await judgeExperiment(
-    { ...panes.edit!, otherScenarios: listOtherScenarios(lab, run.scenario, suggested, attempt) },
-    charts,
-    async (name, further) => {
-      // Without the empty field, the original run is the one that the runner has cached.
-      const code = Object.keys(codes[name]).length > 0 ? { code: codes[name] } : {}
-      if (further === undefined) return toChartRun(await runner.run({ ...run, ...code }))
-      const reference = { scenario: further.scenario, variant: run.variant, knobs: {} }
-      const other = unwrap(resolveRunReference(reference, lab))
-      return toChartRun(await runner.run({ ...other, ...code, faults: further.faults }))
-    },
-  )
-  const place = failedIn ? ` in ${failedIn.scenario}` : ''
-  return shortfalls.map((shortfall) => describeShortfall(shortfall) + place)
-}
 
 /** Each method throws the problem that it finds. */
 class PanesVerifier {
@@ -277,7 +247,7 @@ class PanesVerifier {
   async verifyVerdicts(located: LocatedPanes): Promise<void> {
     const { code, start } = located
     const judge = async (attempt: LabFileMap): Promise<string> =>
-      (await listReasonsNotDone(attempt, located, this.#run, this.#lab, this.#runner)).join('; ')
+      (await this.#runner.listReasonsNotDone(attempt, located, this.#run)).join('; ')
     const unmet = await judge(code)
     if (unmet) throw new Error(`The suggested code does not count as done: ${unmet}.`)
     if (start === null) return

@@ -1,4 +1,5 @@
 /** The file in which `orrery exercise --result` leaves its progress and verdict for the window. */
+
 import { z } from 'zod'
 import type { ProgramReport } from '../../simulation/judging/exercise/program-report.ts'
 import { programReportSchema } from './program-report-schema.ts'

@@ -39,7 +39,6 @@ const stoppedProblem: RunProblem = { code: 'stopped', message: 'The verification
 
 export class VerificationJobs {
   readonly #options: VerificationJobOptions
-  readonly #verdicts = new Map<string, ExerciseVerdict>()
   readonly #running = new Set<LabProcessJobHandle<unknown>>()
   #isStopped = false
 
@@ -131,17 +130,6 @@ export class VerificationJobs {
 
   async #grade(request: GradingRequest): Promise<ExerciseVerdict> {
     const { lab, supervisor } = this.#options
-    const key = JSON.stringify([
-      request.exercise,
-      request.code,
-      request.enoughEvents,
-      request.scope,
-      request.lab,
-    ])
-    const known = this.#verdicts.get(key)
-    if (known !== undefined) return known
-    const { verdict } = await this.#track(supervisor.grade({ lab, ...request }))
-    this.#verdicts.set(key, verdict)
-    return verdict
+    return (await this.#track(supervisor.grade({ lab, ...request }))).verdict
   }
 }

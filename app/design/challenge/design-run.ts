@@ -1,7 +1,9 @@
 /** Executes the runs of a design and keeps their traces. */
+
 import type { RunDoneReport, RunSpec } from '../../model/protocol/run-types.ts'
 import type { TracePart } from '../../model/trace/format.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
+import type { JobRole } from '../../simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../simulation/supervisor/supervisor.ts'
 import type { PreparedDesign } from './assemble-lab.ts'
 
@@ -29,14 +31,17 @@ export function readTrace({ parts }: Pick<DesignRun, 'parts'>): TraceReader {
 export class DesignRunGroup {
   isStopped = false
   readonly #supervisor: Supervisor
+  readonly #role: JobRole
   readonly #jobs = new Set<{ stop(): void }>()
 
-  constructor(supervisor: Supervisor) {
+  constructor(supervisor: Supervisor, role: JobRole = {}) {
+    this.#role = role
     this.#supervisor = supervisor
   }
 
   readonly run: DesignRunner = (spec, onTrace, onStart) => {
     const job = this.#supervisor.run(spec, (report) => report.type === 'trace' && onTrace(report), {
+      ...this.#role,
       isAssistant: this.#jobs.size > 0,
     })
     this.#jobs.add(job)

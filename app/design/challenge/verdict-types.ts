@@ -108,10 +108,3 @@ export interface DesignVerdict {
   /** Present if the design could not run, or with the code `stopped` if judging was canceled. */
   readonly error?: RunProblem
 }
-
-export interface JudgingProgress {
-  readonly done: number
-  readonly total: number
-  /** The title of the scenario that is running. */
-  readonly title: string
-}

@@ -1,4 +1,5 @@
 /** Compiles the board of a learner's own system and generates its code. */
+
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import { DesignError } from '../challenge/design-error.ts'
 import { buildBoardDesign } from '../diagnosis/board-design.ts'
@@ -7,7 +8,7 @@ import { getKit } from '../whiteboard/kit-library.ts'
 import { boardFile } from '../whiteboard/parse-board.ts'
 import { checkModel, formatModelProblem } from './check-model.ts'
 import { compileModel } from './compile-model.ts'
-import type { ModelTestRequest } from './test-model.ts'
+import type { ModelTestRequest } from './test-types.ts'
 
 /** Throws a {@link DesignError} if the model or the board is unfinished. */
 export function prepareModelTest(library: LabFileMap, board: Board): ModelTestRequest {

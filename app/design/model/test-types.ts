@@ -1,14 +1,25 @@
-/** The result of testing a system of the learner's own, as plain data. */
+/** The request and the result of testing a system of the learner's own. */
 
 import type { RunProblem } from '../../model/protocol/run-types.ts'
-import type { DesignFiles } from '../challenge/challenge-library.ts'
+import type { Challenge, DesignFiles } from '../challenge/challenge-library.ts'
 import type { DesignVerdict, PromiseResult, RunMoment } from '../challenge/verdict-types.ts'
+import type { BoardDesign } from '../diagnosis/board-design.ts'
 import type { RunExplanation } from '../diagnosis/explain-run.ts'
 import type { DesignMeasurements } from '../diagnosis/measurement-types.ts'
 import type { SystemModel } from '../vocabulary/model-types.ts'
 import type { Board } from '../whiteboard/board-types.ts'
 import type { TestGap } from './list-gaps.ts'
 import type { TestScale } from './plan-types.ts'
+
+export interface ModelTestRequest {
+  readonly challenge: Challenge
+  readonly model: SystemModel
+  readonly files: DesignFiles
+  /** Absent if the learner has continued in code. */
+  readonly drawn?: BoardDesign | undefined
+  /** Restricts the test to some trials. */
+  readonly trials?: readonly string[]
+}
 
 /** The run in which a promise broke. */
 export interface Breach extends RunExplanation {

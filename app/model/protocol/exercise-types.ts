@@ -10,9 +10,9 @@ import type {
   WrongAnswer,
 } from '../sdk/orrery.d.ts'
 import type { PrintedOutput } from '../trace/printed-output.ts'
-import type { RaceTest, RaceTestSummary } from './race-types.ts'
+import type { RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
-import type { LabFiles, RunProblem } from './run-types.ts'
+import type { CaughtBug, LabFiles, RunProblem } from './run-types.ts'
 import type { Story } from './story-types.ts'
 import type { SystemDescription } from './system-description.ts'
 
@@ -68,16 +68,11 @@ export interface ExerciseSubmission {
   /** The exercise's ID. */
   readonly exercise: string
   /**
-   * Edited service files by name, such as `order.ts`. They override the files of `variant` and the
-   * exercise's starting code.
+   * Edited service files by name, such as `order.ts`. They override the exercise's starting
+   * code.
    */
   readonly code: Readonly<Record<string, string>>
-  /** Defaults to the exercise's variant, which an exercise with `editable` always uses. */
-  readonly variant?: string
-  /**
-   * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for a warm-up
-   * and for an exercise that predates trials.
-   */
+  /** The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for a warm-up. */
   readonly seeds?: number
   readonly limits?: Partial<RunLimits>
   /**
@@ -91,13 +86,6 @@ export interface ExerciseSubmission {
   readonly explain?: boolean
   /** The number of processes that grading may use. It cannot affect the verdict. Defaults to 1. */
   readonly processes?: number
-  /** Set for a job that only executes a share of the runs for another job. It has no verdict. */
-  readonly assists?: {
-    readonly index: number
-    readonly of: number
-    /** If this is set, the job executes these race tests instead of the trials. */
-    readonly races?: readonly RaceTest[] | undefined
-  }
   /** Set if the verdict will be discarded, in which case races are not tested. */
   readonly isPreparation?: boolean
 }
@@ -155,7 +143,7 @@ export interface FailureContext {
   readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
   readonly story: Story
   /** The first bug in the learner's files whose error did not leave its handler. */
-  readonly caught?: { readonly message: string; readonly file: string; readonly line: number }
+  readonly caught?: CaughtBug
   /** What the learner's files printed in this run. */
   readonly output?: PrintedOutput
   /** The measurements of this run. */

@@ -2,33 +2,24 @@
  * The messages to and from a lab process. They are plain data, so they can cross any process
  * boundary.
  */
+
 import type { TracePart } from '../trace/format.ts'
-import type { ExerciseSubmission, GradingDoneReport } from './exercise-types.ts'
 import type { DeploymentSettings } from './lab-deployment.ts'
 import type { LabDescribedReport } from './lab-description.ts'
 import type { LiveCommand, LiveReport } from './live-types.ts'
-import type { RaceTest } from './race-types.ts'
 import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from './run-types.ts'
 import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts'
+import type { Task, TaskDoneReport } from './task-types.ts'
 
 /** Servers, threads, and extra lab processes end after they have been idle for this long. */
 export const idleReleaseMs = 50_000
-
-/** The result of a run, which an assisting process reports and the grading process receives. */
-export interface SharedGradingRun {
-  readonly type: 'shared-run'
-  readonly run: number
-  readonly key: string
-  /** Only lab processes read this value. */
-  readonly result: unknown
-}
 
 /** A message to a lab process. */
 export type LabProcessCommand =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
   | { readonly type: 'sweep'; readonly run: number; readonly spec: SweepSpec }
-  | { readonly type: 'judge'; readonly run: number; readonly spec: ExerciseSubmission }
+  | { readonly type: 'task'; readonly run: number; readonly spec: Task }
   | { readonly type: 'stop'; readonly run: number }
   | LiveCommand
   | {
@@ -38,7 +29,6 @@ export type LabProcessCommand =
       readonly settings?: DeploymentSettings
     }
   | SqlQueryCommand
-  | SharedGradingRun
 
 /** A message from a lab process. `alive` is its heartbeat and includes its resident memory. */
 export type LabProcessReport =
@@ -58,9 +48,6 @@ export type LabProcessReport =
   | RunDoneReport
   | SweepProgress
   | SweepDoneReport
-  | SharedGradingRun
-  /** The grading process needs no more results from its assistants, except for these races. */
-  | { readonly type: 'trials-done'; readonly run: number; readonly races: readonly RaceTest[] }
-  | GradingDoneReport
+  | TaskDoneReport
   | LabDescribedReport
   | SqlQueryDoneReport

@@ -2460,8 +2460,7 @@ export interface Exercise {
   variant?: string
   /**
    * The files that the learner can edit, such as `order.ts` or `lib/retry.ts`. The learner can also
-   * add modules. All other files are read-only. An exercise that sets this option is independent of
-   * the lab's other exercises, and it is also graded on the default trials.
+   * add modules. All other files are read-only. Defaults to all files of the variant.
    */
   editable?: readonly string[]
   /**
@@ -2477,13 +2476,13 @@ export interface Exercise {
   /**
    * Grades answers without reading the solution, so that a copy of the lab without it gives the
    * same verdicts. There are no default crashes or duplicates, no limit on failed requests, and no
-   * excused failures. Requires `editable`.
+   * excused failures.
    */
   privateSolution?: boolean
   /**
    * The edits that produce the starting code from the variant. `solution`, `alternatives`, and
-   * `wrong` apply to the result. Requires `editable`. If the exercise omits `solution`, the default
-   * is `exercises/<id>/start.patch`.
+   * `wrong` apply to the result. If the exercise omits `solution`, the default is
+   * `exercises/<id>/start.patch`.
    */
   start?: readonly Edit[]
   /** Parameter values that override those of the scenario. */
@@ -2510,16 +2509,12 @@ export interface Exercise {
   races?: readonly Pick<Trial, 'scenario' | 'knobs' | 'faults'>[]
   /**
    * The scenario in which the default trials duplicate a message or crash a service. Defaults to
-   * `scenario`. A shorter one makes grading faster. Requires `editable`.
+   * `scenario`. A shorter one makes grading faster.
    */
   faultScenario?: string
-  /** The default trials to omit, each with a reason. Requires `editable`. */
+  /** The default trials to omit, each with a reason. */
   skip?: SkippedTrials
-  /**
-   * The names of lab checks that a solution is allowed to fail. All other checks must pass.
-   * Among exercises without `editable`, these checks remain suspended in later exercises, because
-   * the learner continues with the same code.
-   */
+  /** The names of lab checks that a solution is allowed to fail. All other checks must pass. */
   suspends?: readonly string[]
   /**
    * The edits that produce the reference solution. Omit this option to read the starting code, the
@@ -2540,8 +2535,8 @@ export interface Exercise {
   /** A model answer to the question, in Markdown. */
   answer?: string
   /**
-   * Makes the exercise an incident, whose `task` reports only what users saw. It requires
-   * `editable` and a title that begins with "Incident: ", replaces `hint` and `section`, and
+   * Makes the exercise an incident, whose `task` reports only what users saw. It requires a
+   * title that begins with "Incident: ", replaces `hint` and `section`, and
    * implies `hidesLocation`.
    */
   incident?: Incident

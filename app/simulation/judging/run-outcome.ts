@@ -45,11 +45,21 @@ export interface FinishedRunOutcome extends RecordedReads {
   readonly overlaps?: readonly TransactionOverlap[]
   /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
   readonly measured?: readonly ExerciseTargetMeasurement[]
-  /** Present if the run finished and the graded exercise declares `editable`. */
+  /** Present if the run finished and has an exercise. */
   readonly requests?: RequestTally
   readonly live?: LiveResult
   readonly inputs?: readonly InputResult[]
   /** The inputs that repeat another request, according to the lab's rules. */
   readonly repeatedInputs?: readonly UserInput[]
   readonly renames?: readonly ReplacedName[]
+}
+
+/**
+ * Returns the problem that aborted a run, or null. An uncaught error in the user's code does not
+ * abort a run.
+ */
+export function getRunAbortProblem({
+  error,
+}: Pick<FinishedRunOutcome, 'error'>): RunProblem | null {
+  return error === null || error.code === 'uncaught' ? null : error
 }

@@ -569,7 +569,7 @@ export class RunSession {
     view: ReturnType<typeof createRunView>,
   ): Pick<FinishedRunOutcome, 'requests'> {
     const exercise = this.#input.definition.exercises.find((candidate) => candidate.id === id)
-    if (exercise?.editable === undefined || this.sim.problem !== null) return {}
+    if (exercise === undefined || this.sim.problem !== null) return {}
     const isDisturbed = this.faults.length > 0 || hasInputSettings(this.inputSettings)
     return { requests: tallyRequests(view, isDisturbed) }
   }

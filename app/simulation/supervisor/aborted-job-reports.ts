@@ -3,7 +3,6 @@
  * exited.
  */
 
-import type { ExerciseSubmission, GradingDoneReport } from '../../model/protocol/exercise-types.ts'
 import type { LabDescribedReport } from '../../model/protocol/lab-description.ts'
 import type { RunLimits } from '../../model/protocol/run-limits.ts'
 import type {
@@ -56,7 +55,7 @@ function createLocatedProblem(
 const jobNouns = {
   run: 'run',
   sweep: 'sweep',
-  judge: 'run',
+  task: 'run',
   describe: 'lab definition',
 } as const
 
@@ -259,19 +258,6 @@ export function createAbortedSweepReport(
     error,
   }
   return { type: 'sweep-done', run, result }
-}
-
-/** Returns the report for a grading job that aborted after `runs` runs. */
-export function createAbortedGradingReport(
-  run: number,
-  spec: ExerciseSubmission,
-  runs: number,
-  error: RunProblem,
-): GradingDoneReport {
-  const { lab, exercise, variant = '' } = spec
-  const none = { solved: false, seeds: 0, measured: [], failed: null }
-  const verdict = { lab: lab.id, exercise, variant, runs, ...none, error }
-  return { type: 'judged', run, verdict }
 }
 
 /** Returns the report for a lab whose definition files made the process fail. */

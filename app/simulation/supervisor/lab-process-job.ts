@@ -1,4 +1,3 @@
-import type { ExerciseSubmission, GradingDoneReport } from '../../model/protocol/exercise-types.ts'
 import type { LabDescribedReport } from '../../model/protocol/lab-description.ts'
 import type {
   LabProcessCommand,
@@ -6,33 +5,24 @@ import type {
 } from '../../model/protocol/lab-process-messages.ts'
 import type { LiveCommand } from '../../model/protocol/live-types.ts'
 import { defaultRunLimits, type RunLimits } from '../../model/protocol/run-limits.ts'
-import type {
-  LabFiles,
-  RunDoneReport,
-  RunProblem,
-  RunSpec,
-} from '../../model/protocol/run-types.ts'
-import type { SweepDoneReport, SweepSpec } from '../../model/protocol/sweep-types.ts'
+import type { RunDoneReport, RunProblem } from '../../model/protocol/run-types.ts'
+import type { SweepDoneReport } from '../../model/protocol/sweep-types.ts'
+import type { TaskDoneReport } from '../../model/protocol/task-types.ts'
 import {
   createAbortedDescribeReport,
-  createAbortedGradingReport,
   createAbortedRunReport,
   createAbortedSweepReport,
 } from './aborted-job-reports.ts'
 import { JobWatchdog, type LabProcessJobKind } from './watchdog.ts'
 
 /** The report that ends a job. */
-export type FinalJobReport =
-  RunDoneReport | SweepDoneReport | GradingDoneReport | LabDescribedReport
+export type FinalJobReport = RunDoneReport | SweepDoneReport | TaskDoneReport | LabDescribedReport
 
 export const isFinalJobReport = (report: LabProcessReport): report is FinalJobReport =>
-  /^(done|sweep-done|judged|described)$/.test(report.type)
+  /^(done|sweep-done|task-done|described)$/.test(report.type)
 
 /** A command that starts a job. */
-export type LabProcessJobCommand = Exclude<
-  LabProcessCommand,
-  { type: 'stop' | 'query' | 'shared-run' | 'live' }
->
+export type LabProcessJobCommand = Exclude<LabProcessCommand, { type: 'stop' | 'query' | 'live' }>
 
 /** A running job. `done` always resolves and never rejects. */
 export interface LabProcessJobHandle<T> {
@@ -61,9 +51,8 @@ export class LabProcessJob {
   readonly kind: LabProcessJobKind
   readonly watch: JobWatchdog
   readonly limits: RunLimits
-  /** Jobs with the same key usually need the same databases or reference results. */
+  /** Jobs with the same key usually need the same databases. */
   readonly setupKey: string | null
-  /** Whether the job only executes runs for a grading job or a design's submission. */
   readonly isAssistant: boolean
   readonly isPreparation: boolean
   readonly isBackground: boolean
@@ -95,8 +84,7 @@ export class LabProcessJob {
     this.kind = command.type
     this.#command = command
     this.setupKey = getSetupKey(command)
-    this.isAssistant =
-      isAssistant || (command.type === 'judge' && command.spec.assists !== undefined)
+    this.isAssistant = isAssistant
     this.isPreparation = isPreparation
     this.isBackground = isBackground
     this.isUrgent = isUrgent
@@ -172,8 +160,8 @@ export class LabProcessJob {
           problem,
         ),
       )
-    } else if (command.type === 'judge') {
-      this.#end(createAbortedGradingReport(this.run, command.spec, this.#schedules, problem))
+    } else if (command.type === 'task') {
+      this.#end({ type: 'task-done', run: this.run, result: null, error: problem })
     } else this.#end(createAbortedDescribeReport(this.run, problem))
   }
 
@@ -186,9 +174,9 @@ export class LabProcessJob {
 }
 
 function getSetupKey(command: LabProcessJobCommand): string | null {
-  if (command.type === 'run') return `${command.spec.lab.id}/${command.spec.variant}`
-  if (command.type !== 'judge' || command.spec.assists !== undefined) return null
-  return `${command.spec.lab.id}/exercises/${command.spec.exercise}`
+  if (command.type !== 'run' && command.type !== 'task') return null
+  const { lab, variant } = command.spec
+  return variant === undefined ? null : `${lab.id}/${variant}`
 }
 
 /** A run that had already completed when the stop request arrived keeps its result. */
@@ -197,9 +185,7 @@ function needsReason(final: RunDoneReport): boolean {
   return error === null ? truncated : error.code === 'stopped'
 }
 
-function getLimits(
-  command: { spec: RunSpec | SweepSpec | ExerciseSubmission } | { lab: LabFiles },
-): Partial<RunLimits> {
+function getLimits(command: LabProcessJobCommand): Partial<RunLimits> {
   if (!('spec' in command)) return {}
   return ('base' in command.spec ? command.spec.base.limits : command.spec.limits) ?? {}
 }
@@ -214,6 +200,5 @@ export function didJobEndCleanly(final: FinalJobReport): boolean {
 }
 
 function getProblem(final: FinalJobReport): RunProblem | null {
-  if (final.type === 'described') return final.error
-  return final.type === 'judged' ? final.verdict.error : final.result.error
+  return 'error' in final ? final.error : final.result.error
 }

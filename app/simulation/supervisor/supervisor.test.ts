@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
+import { createSupervisor } from '../../judge/create-supervisor.ts'
 import type {
   LabProcessCommand,
   LabProcessReport,
@@ -9,9 +10,11 @@ import type {
   RunProgress,
   RunSpec,
 } from '../../model/protocol/run-types.ts'
+import type { TaskDoneReport } from '../../model/protocol/task-types.ts'
+import type { TrialResult } from '../judging/exercise/tasks.ts'
 import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
 import { createSqlErrorResult } from './sql-query-router.ts'
-import { createSupervisor, type SupervisorOptions } from './supervisor.ts'
+import { type SupervisorOptions } from './supervisor.ts'
 
 /** A fake clock that runs tasks in order when the test advances it. */
 class FakeClock implements SupervisorClock {
@@ -837,81 +840,74 @@ describe('preparing runs', () => {
 })
 
 describe('grading', () => {
-  const submission = { lab: spec.lab, exercise: 'tidy', code: {}, processes: 2 }
+  const exercise = {
+    ...{ id: 'tidy', title: '', task: '', scenario: 'steady', editable: [], privateSolution: true },
+    check: { name: 'it works', kind: 'always' },
+  } as const
+  const outline = { exercise, labChecks: [], spec: { scenarios: {} }, folder: 'outbox' }
+  const checks = [{ ...exercise.check, judged: true, held: true }]
+  const outcome = { checks, events: 1, uncaught: [], idleFaults: [], error: null }
+  const trial = { outcome, crashPlans: [] } as unknown as TrialResult
+  const lab = { id: 'outbox', files: { 'services/order.ts': '' } }
+  const submission = { lab, exercise: 'tidy', code: {}, processes: 2, seeds: 40 }
 
-  function startGrading(runMs: number) {
-    const { clock, processes, supervisor } = setUp({ spares: 0 })
-    const { id: run } = supervisor.grade(submission)
-    processes[0]!.report({ type: 'ready' })
-    for (const done of [1, 2]) {
-      clock.pass(runMs)
-      processes[0]!.report({ type: 'sweep-progress', run, done, total: 40, violations: 0 })
-    }
-    processes[1]?.report({ type: 'ready' })
-    return processes
+  /** Ends the latest task of a process, and waits until the plan has reacted. */
+  async function finishTask(process: FakeProcess, result: TaskDoneReport['result']) {
+    process.report({ type: 'task-done', run: process.sent.at(-1)!.run, result, error: null })
+    await new Promise((resolve) => setTimeout(resolve))
   }
 
-  test('starts no assistant for a short job', () => {
-    expect(startGrading(10)).toHaveLength(1)
-  })
-
-  test('forwards the results of an assistant, and stops it if the grading process exits', () => {
-    const [grader, assistant] = startGrading(100)
-    assistant!.report({ type: 'shared-run', run: 2, key: 'last', result: 7 })
-    expect(grader!.sent.at(-1)).toEqual({ type: 'shared-run', run: 1, key: 'last', result: 7 })
-    grader!.exit({ code: 1, signal: null, stderr: '' })
-    expect(assistant!.sent.at(-1)).toEqual({ type: 'stop', run: 2 })
-  })
-
-  test('keeps no idle process while an assistant helps with a submission', () => {
-    const { clock, processes, supervisor } = setUp()
-    const { id: run } = supervisor.grade(submission)
+  async function startGrading(runMs: number) {
+    const { clock, processes, supervisor } = setUp({ spares: 0 })
+    const job = supervisor.grade(submission)
     processes[0]!.report({ type: 'ready' })
-    for (const done of [1, 2]) {
-      clock.pass(100)
-      processes[0]!.report({ type: 'sweep-progress', run, done, total: 40, violations: 0 })
+    await finishTask(processes[0]!, outline)
+    for (const _ of [1, 2]) {
+      clock.pass(runMs)
+      await finishTask(processes[0]!, trial)
     }
-    const { id } = supervisor.run(spec)
-    processes[2]!.report({ type: 'ready' })
-    processes[2]!.report(done(id))
-    clock.pass(200)
-    expect(processes.map(({ killed }) => killed)).toEqual([false, false, true])
+    processes[1]?.report({ type: 'ready' })
+    return { processes, job, supervisor }
+  }
+
+  test('starts no second process for a short job', async () => {
+    expect((await startGrading(10)).processes).toHaveLength(1)
   })
 
-  test('prepares an assistant too, and grades where the reference has run', () => {
+  test('gives the next seed to a second process, and stops both together', async () => {
+    const { processes, job } = await startGrading(100)
+    const [first, second] = processes as [FakeProcess, FakeProcess]
+    expect([first.sent.at(-1), second.sent.at(-1)]).toMatchObject([
+      { spec: { seed: 3 } },
+      { spec: { seed: 4 } },
+    ])
+    first.report(progress(first.sent.at(-1)!.run, 'running'))
+    job.stop()
+    first.exit({ code: 1, signal: null, stderr: '' })
+    expect((await job.done).verdict).toMatchObject({ solved: false, error: { code: 'stopped' } })
+    expect(second.sent.at(-1)).toMatchObject({ type: 'stop' })
+  })
+
+  test('a submission stops the preparation, and continues with its results', async () => {
     const { clock, processes, supervisor } = setUp()
     const first = processes[0]!
     first.report({ type: 'ready' })
     supervisor.prepareGrading(submission)
     clock.pass(2_000)
-    for (const done of [1, 2]) {
-      clock.pass(100)
-      first.report({ type: 'sweep-progress', run: 1, done, total: 40, violations: 0 })
-    }
-    const second = processes[1]!
-    second.report({ type: 'ready' })
-    expect(second.sent).toMatchObject([{ spec: { isPreparation: true, assists: { of: 1 } } }])
-    const { id } = supervisor.grade(submission)
-    const verdict = { error: { code: 'stopped' } }
-    second.report({ type: 'judged', run: 2, verdict } as LabProcessReport)
-    first.report({ type: 'judged', run: 1, verdict } as LabProcessReport)
-    expect(first.sent.at(-1)).toMatchObject({ type: 'judge', run: id })
-    expect(processes.map(({ killed }) => killed)).toEqual([false, false])
-  })
-
-  test('stops the preparation of an exercise when its submission arrives', () => {
-    const { clock, processes, supervisor } = setUp()
-    processes[0]!.report({ type: 'ready' })
-    supervisor.prepareGrading(submission)
-    clock.pass(2_000)
+    await finishTask(first, outline)
+    await finishTask(first, trial)
+    const { run } = first.sent.at(-1)!
     supervisor.grade(submission)
-    expect(processes[0]!.sent).toMatchObject([{ spec: { isPreparation: true } }, { type: 'stop' }])
+    await vi.waitFor(() => expect(first.sent.at(-1)).toEqual({ type: 'stop', run }))
+    first.report({ type: 'task-done', run, result: null, error: { code: 'stopped', message: '' } })
+    expect(first.sent.at(-1)).toMatchObject({ type: 'task', spec: { seed: 2 } })
+    expect(processes).toHaveLength(1)
   })
 })
 
 test('a recorded run ends without a process, which then prepares its lab', async () => {
   const { clock, processes, supervisor } = setUp({
-    findRecordedRun: () => ({ trace: [], done: done(99) }),
+    readRecording: () => ({ trace: [], done: done(99) }),
   })
   const job = supervisor.run(spec)
   expect([await job.done, processes]).toEqual([done(job.id), []])

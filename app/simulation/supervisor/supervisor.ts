@@ -4,7 +4,11 @@
  * Electron, because processes and time are injected.
  */
 
-import type { ExerciseSubmission, GradingDoneReport } from '../../model/protocol/exercise-types.ts'
+import type {
+  ExerciseSubmission,
+  ExerciseVerdict,
+  GradingDoneReport,
+} from '../../model/protocol/exercise-types.ts'
 import type { DeploymentSettings } from '../../model/protocol/lab-deployment.ts'
 import type { LabDescribedReport } from '../../model/protocol/lab-description.ts'
 import type { LabProcessReport } from '../../model/protocol/lab-process-messages.ts'
@@ -17,13 +21,20 @@ import type {
 } from '../../model/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../model/protocol/sql-query.ts'
 import type { SweepDoneReport, SweepSpec } from '../../model/protocol/sweep-types.ts'
-import type { TracePart } from '../../model/trace/format.ts'
+import type {
+  JudgeProgress,
+  StartedJob,
+  Task,
+  TaskDoneReport,
+} from '../../model/protocol/task-types.ts'
 import {
   createProcessExitProblem,
   createUserStoppedProblem,
   createWatchdogProblem,
 } from './aborted-job-reports.ts'
 import { runInBackground } from './background-run.ts'
+import type { RunKeeper } from './capture-run.ts'
+import { runAndKeep } from './capture-run.ts'
 import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
 import {
   didJobEndCleanly,
@@ -34,7 +45,8 @@ import {
   type LabProcessJobCommand,
   type LabProcessJobHandle,
 } from './lab-process-job.ts'
-import { gradeInParallel } from './parallel-grading.ts'
+import type { RecordedRun } from './run-store.ts'
+import { RunStore } from './run-store.ts'
 import { createSqlErrorResult, SqlQueryRouter } from './sql-query-router.ts'
 import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
 
@@ -60,19 +72,6 @@ const prepareGradingAfterMs = 2_000
 /** With recorded runs, the first page needs no process, so the window gets the CPU first. */
 const startupDelayMs = 2_000
 
-/** The reports of a run that was executed earlier. */
-export interface RecordedRun {
-  readonly trace: readonly TracePart[]
-  readonly done: RunDoneReport
-  /** The results of the queries behind a lesson's numbers, by their SQL. */
-  readonly answers?: ReadonlyMap<string, SqlQueryResult>
-}
-
-interface RunOptions extends JobRole {
-  /** The reports of an identical run, which are then delivered without a process. */
-  readonly recorded?: RecordedRun | undefined
-}
-
 export interface SupervisorOptions {
   readonly fork: () => LabProcess
   readonly clock: SupervisorClock
@@ -89,25 +88,19 @@ export interface SupervisorOptions {
   readonly reuseBelowMb?: number
   /** After this long without a job, one small process remains for a while. By default, all do. */
   readonly idleMs?: number
-  /** Returns the reports of an identical run, which are then delivered without a process. */
-  readonly findRecordedRun?: ((spec: RunSpec) => RecordedRun | null) | null
+  /** Reads a run that the build has recorded, by its key in the store. */
+  readonly readRecording?: ((key: string) => RecordedRun | null) | null
 }
 
 /** Runs labs in separate processes. */
-export interface Supervisor {
-  run(
-    spec: RunSpec,
-    listener?: (report: LabProcessReport) => void,
-    options?: RunOptions,
-  ): LabProcessJobHandle<RunDoneReport>
+export interface Supervisor extends RunKeeper {
   sweep(
     spec: SweepSpec,
     listener?: (report: LabProcessReport) => void,
   ): LabProcessJobHandle<SweepDoneReport>
-  /** Grades an exercise submission. Progress is reported as `sweep-progress`. */
   grade(
     spec: ExerciseSubmission,
-    listener?: (report: LabProcessReport) => void,
+    onProgress?: (progress: JudgeProgress) => void,
   ): LabProcessJobHandle<GradingDoneReport>
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport>
   /**
@@ -117,9 +110,9 @@ export interface Supervisor {
    */
   prepare(spec: RunSpec, role?: Pick<JobRole, 'isUrgent'>): Promise<boolean>
   /**
-   * Executes the trials of an exercise's reference solution after a short delay, so that a later
+   * Stores the trials of an exercise's reference solution after a short delay, so that a later
    * submission needs only its own runs. If `processes` allows it, a long exercise also leaves a
-   * second process ready to assist. Like `prepare`, it gives way to every job.
+   * second process ready. Like `prepare`, it gives way to every job.
    */
   prepareGrading(solution: ExerciseSubmission): void
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
@@ -149,13 +142,25 @@ interface ProcessSlot {
 
 const isIdle = ({ job, isRetired }: ProcessSlot): boolean => job === null && !isRetired
 
-/** Creates a supervisor and starts its spare processes. */
-export function createSupervisor(options: SupervisorOptions): Supervisor {
-  return new ProcessSupervisor(options)
+/** What the grading of an exercise needs from the supervisor. */
+export interface GradingHost {
+  readonly startTask: (task: Task, role: JobRole) => StartedJob<TaskDoneReport>
+  readonly startRun: (spec: RunSpec) => StartedJob<RecordedRun>
+  /** Returns the number of processes that have started, or that start regardless of grading. */
+  readonly countProcesses: () => number
+  readonly now: () => number
 }
 
-class ProcessSupervisor implements Supervisor {
+type Grader = (
+  host: GradingHost,
+  submission: ExerciseSubmission,
+  onProgress?: (progress: JudgeProgress) => void,
+) => StartedJob<ExerciseVerdict>
+
+export class ProcessSupervisor implements Supervisor {
+  readonly #grade: Grader
   readonly #options: Required<SupervisorOptions>
+  readonly #store: RunStore
   readonly #slots = new Set<ProcessSlot>()
   readonly #queries = new SqlQueryRouter({
     nextJobId: () => this.#nextRun++,
@@ -171,24 +176,24 @@ class ProcessSupervisor implements Supervisor {
   readonly #waiting = new Set<LabProcessJob>()
   #lastRunSpec: RunSpec | null = null
 
-  constructor(options: SupervisorOptions) {
+  constructor(options: SupervisorOptions, grade: Grader) {
+    this.#grade = grade
     const defaults = { spares: 1, keep: 2, reuseBelowMb: 900, idleMs: Number.POSITIVE_INFINITY }
-    this.#options = { onReport: () => {}, findRecordedRun: null, ...defaults, ...options }
-    if (options.findRecordedRun) this.#scheduleSpares(startupDelayMs)
+    this.#options = { onReport: () => {}, readRecording: null, ...defaults, ...options }
+    this.#store = new RunStore(options.readRecording ?? (() => null))
+    if (options.readRecording) this.#scheduleSpares(startupDelayMs)
     else this.#addSpares()
   }
 
   run(
     spec: RunSpec,
     listener: (report: LabProcessReport) => void = () => {},
-    options: RunOptions = {},
+    role: JobRole = {},
   ): LabProcessJobHandle<RunDoneReport> {
-    const recorded =
-      this.#closed || spec.steps || spec.live
-        ? null
-        : (options.recorded ?? this.#options.findRecordedRun?.(spec))
-    if (!recorded && options.isBackground) return this.#executeInBackground(spec, listener)
-    if (!recorded) return this.#execute(spec, listener, options)
+    const stored = this.#closed ? null : this.#store.findRun(spec)
+    if (stored === null && role.isBackground) return this.#executeInBackground(spec, listener)
+    if (stored === null) return this.#execute(spec, listener, role)
+    const { run: recorded, isRecording } = stored
     const run = this.#nextRun++
     const done = Promise.resolve().then(() => {
       const final = { ...recorded.done, run }
@@ -197,7 +202,7 @@ class ProcessSupervisor implements Supervisor {
       return final
     })
     if (recorded.answers?.size) this.#queries.addAnswers(run, recorded.answers)
-    if (options.recorded || options.isPreparation) return { id: run, stop: () => {}, done }
+    if (!isRecording || role.isPreparation) return { id: run, stop: () => {}, done }
     // The lab's next run needs its compiled code and its databases.
     this.#cancelPreparationTimer()
     this.#cancelPreparationTimer = this.#options.clock.after(prepareRecordedAfterMs, () =>
@@ -206,6 +211,10 @@ class ProcessSupervisor implements Supervisor {
     this.#lastRunSpec = spec
     this.#restartIdleTimer()
     return { id: run, stop: () => {}, done }
+  }
+
+  keep(spec: RunSpec, run: RecordedRun): void {
+    this.#store.keepRun(spec, run)
   }
 
   #executeInBackground(
@@ -257,21 +266,27 @@ class ProcessSupervisor implements Supervisor {
 
   grade(
     spec: ExerciseSubmission,
-    listener: (report: LabProcessReport) => void = () => {},
+    onProgress?: (progress: JudgeProgress) => void,
   ): LabProcessJobHandle<GradingDoneReport> {
-    const role = { isPreparation: spec.isPreparation === true }
-    return gradeInParallel(
-      {
-        start: (part, onReport) =>
-          this.#submit({ type: 'judge', run: this.#nextRun++, spec: part }, onReport, role),
-        share: (result) =>
-          [...this.#slots].find(({ job }) => job?.run === result.run)?.process.send(result),
-        hasSpare: this.#options.spares > 0,
-        now: () => this.#options.clock.now(),
-      },
-      spec,
-      listener,
-    ) as LabProcessJobHandle<GradingDoneReport>
+    const { spares, clock } = this.#options
+    const run = this.#nextRun++
+    const host = {
+      startTask: (task: Task, role: JobRole) => this.#startTask(task, role),
+      startRun: (traced: RunSpec) => runAndKeep(this, traced),
+      countProcesses: () => Math.max(this.#slots.size, spares + 1),
+      now: () => clock.now(),
+    }
+    const { done, stop } = this.#grade(host, spec, onProgress)
+    return { id: run, stop, done: done.then((verdict) => ({ type: 'judged', run, verdict })) }
+  }
+
+  #startTask(spec: Task, role: JobRole): StartedJob<TaskDoneReport> {
+    const stored = this.#store.findTask(spec)
+    if (stored !== undefined) return { done: Promise.resolve(stored), stop: () => {} }
+    const command = { type: 'task', run: this.#nextRun++, spec } as const
+    const job = this.#submit(command, () => {}, role) as LabProcessJobHandle<TaskDoneReport>
+    void job.done.then((report) => this.#store.keepTask(spec, report))
+    return job
   }
 
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport> {
@@ -476,18 +491,8 @@ class ProcessSupervisor implements Supervisor {
   #scheduleSpares(delayMs = spareDelayMs): void {
     this.#cancelSpare()
     this.#cancelSpare = this.#options.clock.after(delayMs, () => {
-      if (this.#closed) return
-      this.#addSpares()
-      this.#endSparesDuringGrading()
+      if (!this.#closed) this.#addSpares()
     })
-  }
-
-  /** Grading with assistants needs the most memory, and it leaves idle processes behind anyway. */
-  #endSparesDuringGrading(): void {
-    if (!this.#listJobs().some(({ isAssistant }) => isAssistant)) return
-    if (!this.#listJobs().some(({ kind, isAssistant }) => kind === 'judge' && !isAssistant)) return
-    for (const slot of [...this.#slots].filter(isIdle))
-      if (!this.#queries.isUsing(slot.process)) this.#remove(slot)
   }
 
   #begin(slot: ProcessSlot, job: LabProcessJob): void {
@@ -509,15 +514,12 @@ class ProcessSupervisor implements Supervisor {
     if (job === null || ('run' in report && report.run !== job.run)) return
     if (isFinalJobReport(report)) {
       if (report.type === 'done') slot.runIds.add(report.run)
-      if (job.setupKey !== null && (job.stopping === null || job.kind === 'judge'))
+      if (job.setupKey !== null && job.stopping === null)
         slot.setupKeys = [...new Set([job.setupKey, ...slot.setupKeys])].slice(0, maxSetupKeys)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
       const [next] = this.#waiting
-      // An assistant stops together with the process that holds the reference's results.
-      const awaitsOther =
-        job.isAssistant && this.#listJobs().some(({ stopping }) => stopping !== null)
-      if (!awaitsOther) this.#assignWaiting(next)
+      this.#assignWaiting(next)
       return
     }
     if (report.type === 'alive' && report.at !== null && report.at.run !== job.run) return
@@ -529,15 +531,10 @@ class ProcessSupervisor implements Supervisor {
 
   /** Releases a process after its job. The process is either reused or replaced. */
   #release(slot: ProcessSlot, clean: boolean): void {
-    const wasAssistant = slot.job?.isAssistant
     slot.cancelTick()
     slot.job = null
     slot.isUsed = true
-    // An assistant leaves room for the grading process, which holds the reference's results.
-    const isGrading = ({ job }: ProcessSlot) => job?.kind === 'judge' && !job.isAssistant
-    const idle = [...this.#slots].filter(
-      (other) => isIdle(other) || (wasAssistant && isGrading(other)),
-    ).length
+    const idle = [...this.#slots].filter(isIdle).length
     const targetCount = Math.max(this.#options.keep, this.#options.spares)
     if (!clean || slot.memoryMb > this.#options.reuseBelowMb) this.#retire(slot)
     else {

@@ -4,7 +4,7 @@ import type { LabProcessReport } from '../../model/protocol/lab-process-messages
 import type { RunLimits } from '../../model/protocol/run-limits.ts'
 import type { RunActivity, RunPosition } from '../../model/protocol/run-types.ts'
 
-export type LabProcessJobKind = 'run' | 'sweep' | 'judge' | 'describe'
+export type LabProcessJobKind = 'run' | 'sweep' | 'task' | 'describe'
 
 /**
  * The reason why a job is ended. `silent` means that the main thread has stopped sending
@@ -110,7 +110,6 @@ export class JobWatchdog {
         this.activity = report.doing ?? null
         if (report.phase === 'running') this.#endLoading()
         return null
-      case 'shared-run':
       case 'sweep-progress':
         this.stalledMs = 0
         this.#endLoading()

@@ -8,7 +8,6 @@ import {
   formatStoredWorkspaceName,
   parseStoredWorkspaceName,
 } from '../../../app/contract/released-workspace-names.ts'
-import { hasOwnSystem } from '../../../app/model/lab/exercise-systems.ts'
 import {
   type LabFileMap,
   listVariantNames,
@@ -21,6 +20,7 @@ import {
   findReadOnlyViolation,
   resolveStartingCode,
   type StartingCode,
+  selectStartFiles,
 } from '../../../app/simulation/judging/exercise/exercise-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LabWorkspace } from './lab-workspace.ts'
@@ -113,11 +113,7 @@ export class AnswerWorkspace implements Workspace {
   /** Returns the form in which a window receives the answer. */
   toExerciseCode(): ExerciseCode {
     const { id, variant, editable = [] } = this.exercise
-    const { files, overrides } = this.starting
-    const editableFiles = Object.fromEntries(editable.map((file) => [file, files[file]!]))
-    // A window has only the files of the listed variants.
-    const isOwn = hasOwnSystem(this.#parent.lab.files.files, id)
-    const start = isOwn ? files : { ...overrides, ...editableFiles }
+    const start = selectStartFiles(this.#parent.lab.files.files, this.exercise, this.starting)
     return { exercise: id, variant, editable: [...editable], start, edits: this.#edits }
   }
 

@@ -1,4 +1,6 @@
-import { isRepair, type Shortfall } from '../../../app/content/course/judge-experiment.ts'
+import type { Shortfall } from '../../../app/judge/plan-experiment.ts'
+import { isRepair } from '../../../app/judge/plan-experiment.ts'
+import type { TrialProblem } from '../../../app/judge/plan-other-scenarios.ts'
 import { getCheckResultLabel } from '../../../app/model/protocol/run-types.ts'
 import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
@@ -10,7 +12,6 @@ import { explainCheck } from '../../workspace/current-run/check-labels.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { describeTotal, formatQuantity } from './lead-result.ts'
 import { TrialRow } from './OtherScenarios.tsx'
-import type { TrialProblem } from './other-scenarios-store.ts'
 import type { ExperimentVerdict } from './use-experiment-verdict.ts'
 
 export function describeShortfall(shortfall: Shortfall, suggestion: Suggestion): string {

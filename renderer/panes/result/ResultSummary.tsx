@@ -1,6 +1,6 @@
 import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
 import type { NewException } from '../../../app/analysis/compare/new-exception.ts'
-import { invalidatesMeasurements } from '../../../app/content/course/judge-experiment.ts'
+import { invalidatesMeasurements } from '../../../app/judge/plan-experiment.ts'
 import { hasInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import type { LiveResult } from '../../../app/model/protocol/live-types.ts'
 import type { RunResult } from '../../../app/model/protocol/run-types.ts'

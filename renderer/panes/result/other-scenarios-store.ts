@@ -1,5 +1,8 @@
 /** Runs the code of the displayed run in the lab's other scenarios, one at a time. */
 
+import { executePlan } from '../../../app/judge/execute-plan.ts'
+import type { ScenarioProblem, TrialProblem } from '../../../app/judge/plan-other-scenarios.ts'
+import { planOtherScenario } from '../../../app/judge/plan-other-scenarios.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -11,14 +14,8 @@ import { getOriginalRequest } from '../../workspace/run-history/use-original-run
 import type { PlannedTrial } from './plan-trials.ts'
 
 export interface ScenarioTrial extends PlannedTrial {
-  /** Null if the run passed. A problem is not new if the original code has it too. */
-  readonly problem: (TrialProblem & { readonly isNew: boolean }) | null
-}
-
-export interface TrialProblem {
-  readonly id: string
-  readonly kind: 'failed' | 'unevaluated' | 'error'
-  readonly text: string
+  /** Null if the run passed. */
+  readonly problem: ScenarioProblem | null
 }
 
 export const otherScenariosStore = createStore<{
@@ -69,17 +66,17 @@ async function runTrial(
   { title, request }: PlannedTrial,
   signal: AbortSignal,
 ): Promise<ScenarioTrial | null> {
-  const problems = await listProblems(request, signal)
-  if (problems === null) return null
-  if (problems[0] === undefined) return { title, request, problem: null }
-  // Many scenarios exist to show a failure, which the edit has not caused.
-  const original = getOriginalRequest(request)
-  const known = original ? await listProblems(original, signal) : []
-  if (known === null) return null
-  const added = problems.find(
-    (problem) => !known.some((other) => other.id === problem.id && other.kind === problem.kind),
-  )
-  return { title, request, problem: { ...(added ?? problems[0]), isNew: added !== undefined } }
+  let isStopped = false
+  const start = (run: RunRequest) => {
+    const done = listProblems(run, signal).then((problems) => {
+      isStopped ||= problems === null
+      return problems ?? []
+    })
+    return { done, stop() {} }
+  }
+  const plan = planOtherScenario(request, getOriginalRequest(request) ?? null)
+  const problem = await executePlan(plan, { start }).done
+  return isStopped ? null : { title, request, problem }
 }
 
 /** Continues after the scenarios that have already been tried for this request. */

@@ -1,4 +1,5 @@
 /** Judges the learner's draft with the note's settings, whatever inputs and settings are shown. */
+
 import { useContext, useEffect, useState } from 'react'
 import type { CodeWarning } from '../../../app/analysis/advice/code-warnings.ts'
 import {
@@ -10,13 +11,10 @@ import {
   type FailedRequestGroup,
   listSharedRequestFailures,
 } from '../../../app/analysis/compare/failed-requests.ts'
-import {
-  type ExperimentRunner,
-  isWithheld,
-  judgeExperiment,
-  type Shortfall,
-} from '../../../app/content/course/judge-experiment.ts'
 import { listOtherScenarios } from '../../../app/content/course/list-other-scenarios.ts'
+import { executePlan } from '../../../app/judge/execute-plan.ts'
+import type { ExperimentRun, Shortfall } from '../../../app/judge/plan-experiment.ts'
+import { isWithheld, planExperiment } from '../../../app/judge/plan-experiment.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import type { Experiment } from '../../base/store/code-tab.ts'
 import { findDraft, getDraft } from '../../base/store/experiment-draft.ts'
@@ -98,7 +96,7 @@ async function judge(
     suggested: { ...request, code: experiment.code },
     attempt: own,
   }
-  const runner: ExperimentRunner = async (name, further) => {
+  const runCode = async ({ code: name, further }: ExperimentRun) => {
     const planned = further ? planFurtherRun(requests[name], further).request : requests[name]
     if (name === 'suggested')
       return toJudgedRun(await executeSuggested(experiment, planned, signal))
@@ -113,7 +111,10 @@ async function judge(
     withEdits(code),
   )
   const goal = { expected, furtherRuns, otherScenarios, quantity, isCost, limit, exact }
-  const { shortfalls, failedIn, runs } = await judgeExperiment(goal, charts, runner)
+  const { shortfalls, failedIn, runs } = await executePlan(planExperiment(goal, charts), {
+    // The signal stops the runs.
+    start: (run) => ({ done: runCode(run), stop() {} }),
+  }).done
   const given = [experiment.code, experiment.start?.code].map(withEdits)
   const [forgottenAwait] = await listForgottenAwaits(withEdits(code), given, findAwaits)
   const isDone = shortfalls.length === 0 && forgottenAwait === undefined

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Attempts } from '../../../app/content/guide/question-types.ts'
 import type { AnswerBlock } from '../../../app/design/answer/parse-answer.ts'
 import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
@@ -9,7 +9,13 @@ import { emptyLessonContext, MarkdownBlocks } from '../../panes/lesson/MarkdownB
 import { QuestionControl } from '../../panes/worksheet/QuestionControl.tsx'
 import { AnswerBoard } from './AnswerBoard.tsx'
 import { AnswerBrief } from './AnswerBrief.tsx'
-import { type AnswerMaterial, runBoard, updateReading, useReading } from './answer-store.ts'
+import {
+  type AnswerMaterial,
+  prepareBoards,
+  runBoard,
+  updateReading,
+  useReading,
+} from './answer-store.ts'
 import { chooseFigure, findHeading, findOpenQuestion } from './choose-figure.ts'
 
 /** The figure follows the block that crosses this share of the column's height. */
@@ -42,6 +48,14 @@ export function AnswerReader(props: { material: AnswerMaterial; section: string 
   const stored = useReading(challenge)
   const reading = { ...stored, skippedUntil: Math.max(stored.skippedUntil, target.index) }
   const open = findOpenQuestion(blocks, reading)
+  useEffect(() => {
+    const { question, offersBoards, board } = blocks[open] ?? {}
+    const offered = offersBoards && question && 'items' in question ? question.items : []
+    const names = board ? [board] : offered.map(({ id }) => id)
+    const preparing = new AbortController()
+    void prepareBoards(challenge, names, preparing.signal)
+    return () => preparing.abort()
+  }, [challenge, blocks, open])
   const crossing = useRef<number>(null)
   const findCrossing = (element: HTMLElement): number => {
     const line = element.scrollTop + element.clientHeight * readingLine

@@ -57,3 +57,18 @@ export async function runBoard(challenge: string, name: string): Promise<void> {
     setRun({ problem: toApiFailure(error).message })
   }
 }
+
+/** Has the boards judged one after another while the reader reads, until the signal aborts. */
+export async function prepareBoards(
+  challenge: string,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  for (const name of names) {
+    if (signal.aborted) return
+    // A click on the board reports any problem.
+    await getRpcClient()
+      .runNamedBoard({ challenge, name, isPreparation: true })
+      .catch(() => {})
+  }
+}

@@ -1,7 +1,6 @@
 /** Runs the change that a lesson or a note suggests, or lets the learner write it. */
 
 import { nameChange } from '../../../app/analysis/compare/outcome-changes.ts'
-import { isRepair } from '../../../app/content/course/judge-experiment.ts'
 import {
   createStartingCode,
   findFirstChange,
@@ -13,6 +12,7 @@ import { resolveEventLink } from '../../../app/content/lesson/resolve-event-link
 import { resolveFigureCue } from '../../../app/content/lesson/resolve-figure-cue.ts'
 import { resolveRunReference } from '../../../app/content/lesson/resolve-run-reference.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
+import { isRepair } from '../../../app/judge/plan-experiment.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { codeTabStore, type Experiment, type Suggestion } from '../../base/store/code-tab.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'

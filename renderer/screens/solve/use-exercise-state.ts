@@ -1,4 +1,5 @@
 /** Collects what the panes of Solve show about one exercise. */
+
 import { useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { ExerciseResult } from '../../../app/contract/exercises.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
-import type { JudgingProgress } from '../../../app/design/challenge/verdict-types.ts'
 import { checkModel } from '../../../app/design/model/check-model.ts'
 import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
+import type { JudgeProgress } from '../../../app/model/protocol/task-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
@@ -47,7 +47,7 @@ function usePublishedModel(
   }, [lab, title])
 }
 
-function describeProgress(progress: JudgingProgress | null | undefined): HeadingProps {
+function describeProgress(progress: JudgeProgress | null | undefined): HeadingProps {
   const { done, total, title = t('model.testing') } = progress ?? {}
   return {
     kind: t('model.test'),

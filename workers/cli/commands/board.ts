@@ -1,12 +1,14 @@
 /** The `board` command creates and tests a system of the user's own. */
+
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { DesignError } from '../../../app/design/challenge/design-error.ts'
 import { DesignRunGroup } from '../../../app/design/challenge/design-run.ts'
 import { createBlankBoard } from '../../../app/design/model/edit-model.ts'
 import { exampleNames, readExample } from '../../../app/design/model/examples.ts'
 import { prepareModelTest } from '../../../app/design/model/prepare-test.ts'
-import { type ModelTestRequest, testModel } from '../../../app/design/model/test-model.ts'
+import type { ModelTestRequest } from '../../../app/design/model/test-types.ts'
 import { boardFile, formatBoard, parseBoard } from '../../../app/design/whiteboard/parse-board.ts'
+import { testModel } from '../../../app/judge/plan-own-design.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import { countJudgingProcesses } from '../../count-judging-processes.ts'
 import { readChallenges } from '../../read-challenges.ts'

@@ -1,12 +1,13 @@
 /** Combines the trials of a program into the report that the terminal and `--json` show. */
+
 import { tellStory } from '../../../app/analysis/story/tell-story.ts'
 import type { ExerciseVerdict, GradedTrial } from '../../../app/model/protocol/exercise-types.ts'
 import type { Story } from '../../../app/model/protocol/story-types.ts'
-import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import { createExerciseReport } from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import { failedRequestsCheck } from '../../../app/simulation/judging/exercise/failed-requests.ts'
 import type {
   ProgramReport,
+  ProgramVerdict,
   ReportedProgramTrial,
 } from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'

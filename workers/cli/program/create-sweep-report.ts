@@ -1,4 +1,5 @@
 /** Combines the runs of a program's sweep into the report that the terminal and `--json` show. */
+
 import type {
   OmittedCheck,
   ProgramOutputLine,
@@ -7,7 +8,7 @@ import type {
 import type { Story } from '../../../app/model/protocol/story-types.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { SweepArgs } from '../args/sweep.ts'
 import { formatFaultForTerminal } from '../output/format-fault.ts'
 import { findDecisiveIndex, tellFailureStory } from './create-program-report.ts'

@@ -1,9 +1,12 @@
 /** Formats the verdict on an outside program. */
+
 import type { OmittedCheck, ProgramOutputLine } from '../../../app/model/protocol/program-types.ts'
 import { formatTime, pluralize } from '../../../app/model/trace/text/format-value.ts'
-import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import { capitalize, toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
-import type { ProgramReport } from '../../../app/simulation/judging/exercise/program-report.ts'
+import type {
+  ProgramReport,
+  ProgramVerdict,
+} from '../../../app/simulation/judging/exercise/program-report.ts'
 import { listProgramVariables } from '../../live/program/list-program-variables.ts'
 import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
 import { RunRedactor } from '../../live/redaction/run-redactor.ts'

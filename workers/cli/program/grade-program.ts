@@ -1,5 +1,7 @@
 /** Implements `exercise --service`, which grades an outside program. */
+
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
+import { timingCauses } from '../../../app/judge/plan-program.ts'
 import { formatList } from '../../../app/model/lab/name-suggestions.ts'
 import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
@@ -19,7 +21,7 @@ import {
 import { type JudgedTrial, ProgramJudge } from './program-judge.ts'
 import { repeatWithoutFaults } from './repeat-without-faults.ts'
 import { ResultFileWriter } from './result-file-writer.ts'
-import { runProgramTrials, timingCauses } from './run-program-trials.ts'
+import { runProgramTrials } from './run-program-trials.ts'
 
 export async function createExerciseJudge(
   context: CliCommandContext,

@@ -1,19 +1,16 @@
 /** Collects the facts about a program in one trial, and has them judged. */
 
 import { formatReplacementNotice } from '../../../app/analysis/inputs/credential-replacer.ts'
+import type { RunFacts, TrialFacts } from '../../../app/judge/decide-program-verdict.ts'
+import { decideProgramVerdict } from '../../../app/judge/decide-program-verdict.ts'
 import { getSimulatedServiceFile } from '../../../app/model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
 import { createRunView } from '../../../app/simulation/judging/checks/run-view.ts'
-import {
-  decideProgramVerdict,
-  type ProgramVerdict,
-  type RunFacts,
-  type TrialFacts,
-} from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
 import { tallyRequests } from '../../../app/simulation/judging/exercise/failed-requests.ts'
+import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { LiveSettings } from '../../live/live-settings.ts'
 import type { UserVariables } from '../../live/program/merge-variables.ts'
@@ -51,10 +48,10 @@ interface LabFacts {
 }
 
 function collectRunFacts(trace: TraceReader, { result, faults = [] }: RunDoneReport): RunFacts {
-  const { checks, idleFaults, error, virtualMs, knobs, scenario } = result
+  const { checks, idleFaults, uncaught, error, virtualMs, knobs, scenario } = result
   const view = createRunView({ reader: trace, tables: {}, knobs, scenario, endMs: virtualMs })
   const requests = tallyRequests(view, faults.length > 0)
-  return { checks, idleFaults, error, virtualMs, requests }
+  return { checks, idleFaults, uncaught, error, virtualMs, requests }
 }
 
 /** A service that only a program implements needs no file. */

@@ -1,17 +1,14 @@
 /** Executes the sweep of an outside program: a first run, the runs it leads to, and repetitions. */
+
+import { isFinal, timingCauses } from '../../../app/judge/plan-program.ts'
 import type { ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import { raceTrialName } from '../../../app/simulation/judging/exercise/plan-grading-runs.ts'
 import { planProgramSweep } from '../../../app/simulation/judging/sweep/plan-program-sweep.ts'
 import type { SweepArgs } from '../args/sweep.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 import type { JudgedTrial, ProgramJudge } from './program-judge.ts'
-import {
-  isFinal,
-  runProgramTrials,
-  type TrialOptions,
-  type TrialResults,
-  timingCauses,
-} from './run-program-trials.ts'
+import type { ObservedTrialOptions } from './run-program-trials.ts'
+import { runProgramTrials, type TrialResults } from './run-program-trials.ts'
 
 export interface ProgramSweep extends TrialResults {
   /** Only the first run is planned if it does not pass. */
@@ -45,7 +42,7 @@ function divideIntoStages(trials: readonly ProgramTrial[]): ProgramTrial[][] {
 async function runStage(
   context: CliCommandContext,
   judge: ProgramJudge,
-  options: TrialOptions,
+  options: ObservedTrialOptions,
 ): Promise<TrialResults> {
   try {
     for (const trial of options.trials) await judge.runReference(trial)

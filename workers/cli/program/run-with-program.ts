@@ -1,9 +1,10 @@
 /** Implements `run --service`, which runs one scenario with an outside program. */
+
 import type { ProgramTrial } from '../../../app/model/protocol/program-types.ts'
 import type { RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { Story } from '../../../app/model/protocol/story-types.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
-import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/decide-program-verdict.ts'
+import type { ProgramVerdict } from '../../../app/simulation/judging/exercise/program-report.ts'
 import type { EndedProgramTrial } from '../../live/program/run-program-trial.ts'
 import type { ServiceArg } from '../args/service.ts'
 import { formatText } from '../output/exercise-report.ts'

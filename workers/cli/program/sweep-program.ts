@@ -1,5 +1,7 @@
 /** Implements `sweep --service`, which searches for a failure of an outside program. */
+
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
+import { timingCauses } from '../../../app/judge/plan-program.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { saveFailureReport } from '../output/save-failure-report.ts'
@@ -16,7 +18,7 @@ import {
 import { describeRepetitions, describeSweepRun, formatSweepReport } from './format-sweep-report.ts'
 import { ProgramJudge } from './program-judge.ts'
 import { runProgramSweep, type SweepListeners } from './run-program-sweep.ts'
-import { countConcurrentTrials, timingCauses } from './run-program-trials.ts'
+import { countConcurrentTrials } from './run-program-trials.ts'
 import { toProgramTrial } from './run-with-program.ts'
 
 /** A run with a fault also waits for a restart or a pause, and it shares the processors. */

@@ -10,15 +10,7 @@ import { VerdictGuard } from '../guard-verdicts.ts'
 import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
 import type { TraceBufferPool } from './trace-buffer-pool.ts'
 
-/**
- * Returns the problem that aborted a run, or null. An uncaught error in the user's code does not
- * abort a run.
- */
-export function getRunAbortProblem({ error }: FinishedRunOutcome): RunProblem | null {
-  return error === null || error.code === 'uncaught' ? null : error
-}
-
-const stoppedProblem: RunProblem = { code: 'stopped', message: 'The search was stopped.' }
+export const stoppedProblem: RunProblem = { code: 'stopped', message: 'The search was stopped.' }
 
 /** Executes one run with a fingerprint, which matches that of the same single run. */
 export async function runWithFingerprint(
@@ -42,15 +34,12 @@ export interface SweepScheduleRunOptions {
   readonly watch?: (session: RunSession) => void
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string
-  /** Records the committed row changes. */
-  readonly history?: boolean
 }
 
 /** A finished run and its outcome. */
 export interface EvaluatedScheduleRun {
   readonly session: RunSession
   readonly outcome: FinishedRunOutcome
-  readonly tables: Pick<StartableRun, 'changes' | 'finalTableDefinitions'>
 }
 
 /**
@@ -76,7 +65,7 @@ async function runOnce(
   prepared: PreparedRun,
   { seed, faults }: Pick<SweepSchedule, 'seed' | 'faults'>,
   memory: TraceBufferPool,
-  { watch, exercise, history = false }: SweepScheduleRunOptions,
+  { watch, exercise }: SweepScheduleRunOptions,
 ): Promise<EvaluatedScheduleRun | RunProblem> {
   memory.releaseAll()
   const { keepsMetrics } = memory
@@ -86,10 +75,7 @@ async function runOnce(
     faults: [...prepared.inputs.faults, ...faults],
     keepsMetrics,
   }
-  const ready = await runner.begin(
-    { ...prepared, inputs },
-    { ...memory.createRecording(inputs.limits), history },
-  )
+  const ready = await runner.begin({ ...prepared, inputs }, memory.createRecording(inputs.limits))
   if (isRunProblem(ready)) return ready
   const { session } = ready
   watch?.(session)
@@ -99,7 +85,5 @@ async function runOnce(
   const schedule = { seed, faults: inputs.faults }
   const guard = new VerdictGuard(runner, { spec, definition, exercise, schedule, databases })
   const outcome = await runner.evaluateChecks(prepared, ready, { exercise, reads: guard.request })
-  const shapes = history ? ready.finalTableDefinitions() : []
-  const tables = { changes: ready.changes, finalTableDefinitions: () => shapes }
-  return { session, tables, outcome: await guard.guardChecks(outcome) }
+  return { session, outcome: await guard.guardChecks(outcome) }
 }

@@ -6,6 +6,7 @@
 import type { RunProblem } from '../../../app/model/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
 import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
+import { getRunAbortProblem } from '../../../app/simulation/judging/run-outcome.ts'
 import { SweepCoverageRecorder } from '../../../app/simulation/judging/sweep/coverage.ts'
 import {
   createFaultPlanSource,
@@ -34,7 +35,6 @@ import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
 import { runRaceTests } from './run-race-tests.ts'
 import {
   type EvaluatedScheduleRun,
-  getRunAbortProblem,
   runSweepSchedule,
   type SweepScheduleRunOptions,
 } from './run-schedule.ts'

@@ -1,5 +1,5 @@
 /**
- * Repeats runs with commits that are held open. Sweeps, verification, and grading all use this to
+ * Repeats runs with commits that are held open. Sweeps and verification use this to
  * find the races that the original timing hides.
  */
 
@@ -17,11 +17,15 @@ import {
   type RunSpec,
 } from '../../../app/model/protocol/run-types.ts'
 import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
-import { createAbortedRaceTests } from '../../../app/simulation/judging/sweep/race-candidates.ts'
+import { getRunAbortProblem } from '../../../app/simulation/judging/run-outcome.ts'
+import {
+  createAbortedRaceTests,
+  listRaceFailures,
+} from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import type { RunSession } from '../../../app/simulation/session/run-session.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
-import { getRunAbortProblem, runSweepSchedule } from './run-schedule.ts'
+import { runSweepSchedule } from './run-schedule.ts'
 import type { TraceBufferPool } from './trace-buffer-pool.ts'
 
 /** The outcome of a run, with only the results of its invariants. */
@@ -44,12 +48,11 @@ export class RaceTester {
   async *findRaces(
     candidates: readonly RaceTest[],
     onRun: () => void,
-    hasPassedElsewhere: (settings: RaceRunSettings) => boolean = () => false,
   ): AsyncGenerator<FailedRaceRun> {
     const aborted = new Set<number>()
     for (const { index, settings } of candidates) {
       if (aborted.has(index)) continue
-      const failures = hasPassedElsewhere(settings) ? [] : await this.#findFailures(settings)
+      const failures = await this.#findFailures(settings)
       if (this.#runner.stopping) return
       if (isRunProblem(failures)) {
         this.summary = { ...this.summary, untested: createAbortedRaceTests(failures.message) }
@@ -62,23 +65,12 @@ export class RaceTester {
     }
   }
 
-  /**
-   * A check that also fails if transactions run one at a time does not show a race. For example,
-   * a delayed commit exceeds a latency limit whether or not transactions overlap.
-   */
   async #findFailures(settings: RaceRunSettings): Promise<RaceFailure[] | RunProblem> {
     const overlapping = await this.#run(settings, 'overlapping')
     if (isRunProblem(overlapping)) return overlapping
-    const failed = overlapping.checks.filter(isCheckViolated)
-    if (failed.length === 0) return []
+    if (!overlapping.checks.some(isCheckViolated)) return []
     const serial = await this.#run(settings, 'serial')
-    const excused = isRunProblem(serial) ? [] : serial.checks.filter(isCheckViolated)
-    return failed
-      .filter(({ name }) => !excused.some((other) => other.name === name))
-      .map(({ name, id, witness }) => {
-        const { because = '', event = 0, requirements } = witness ?? {}
-        return { check: name, checkId: id, ...(requirements && { requirements }), because, event }
-      })
+    return listRaceFailures(overlapping.checks, isRunProblem(serial) ? [] : serial.checks)
   }
 
   async #run(
@@ -89,16 +81,15 @@ export class RaceTester {
     const spec = { ...this.#base, ...settings }
     const prepared = await runner.prepare(spec)
     if (isRunProblem(prepared)) return prepared
-    const { seed, exercise } = spec
     const watch = ({ sim }: RunSession): void => {
       if (transactions === 'serial') sim.databases!.removeRaces!()
     }
-    const options = exercise === undefined ? { watch } : { watch, exercise }
-    const run = await runSweepSchedule(runner, prepared, { seed, faults }, this.#memory, options)
+    const schedule = { seed: spec.seed, faults }
+    const run = await runSweepSchedule(runner, prepared, schedule, this.#memory, { watch })
     if (isRunProblem(run)) return run
     runner.realm.api.leaveLabCode()
     const { session, outcome } = run
-    const invariants = session.listApplicableChecks(exercise).filter(isInvariant)
+    const invariants = session.listApplicableChecks(undefined).filter(isInvariant)
     session.release()
     const checks = outcome.checks.filter(({ name }) => invariants.some((one) => one.name === name))
     return getRunAbortProblem(outcome) ?? { checks }

@@ -36,6 +36,7 @@ import type { RunProblem } from '../../../app/model/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/model/protocol/sweep-types.ts'
 import { groupBy } from '../../../app/model/trace/collections.ts'
 import { UnusedCpuCostFinder } from '../../../app/simulation/definition/unmatched-costs.ts'
+import { getRunAbortProblem } from '../../../app/simulation/judging/run-outcome.ts'
 import { createRaceCandidate } from '../../../app/simulation/judging/sweep/race-candidates.ts'
 import { SweepRunObservations } from '../../../app/simulation/judging/sweep/run-observations.ts'
 import { sampleEvenlyFromGroups } from '../../../app/simulation/judging/sweep/sampling.ts'
@@ -43,7 +44,7 @@ import { getProcessShare } from '../../../app/simulation/judging/sweep/sweep-sha
 import { isRunProblem, loadLabDefinition } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { getRunAbortProblem, runSweepSchedule } from './run-schedule.ts'
+import { runSweepSchedule } from './run-schedule.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void

@@ -1,18 +1,20 @@
 /** Describes an exercise as plain data, without its solutions. */
+
 import { findCheckByReference, getCheckId } from '../../../model/lab/check-ids.ts'
 import type {
   DescribedRequirement,
   ExerciseDescription,
 } from '../../../model/protocol/exercise-types.ts'
-import type { Check, Exercise, Incident, Requirement } from '../../../model/sdk/orrery.d.ts'
+import type { Incident, Requirement } from '../../../model/sdk/orrery.d.ts'
+import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 import { listGradedChecks } from './validate-task.ts'
 
 const omitUndefined = <T extends object>(value: T): T =>
   Object.fromEntries(Object.entries(value).filter(([, item]) => item !== undefined)) as T
 
 export function describeExercise(
-  exercise: Exercise,
-  labChecks: readonly Check[],
+  exercise: PlainExercise,
+  labChecks: readonly PlainCheck[],
 ): ExerciseDescription {
   const { id, title, task, hint = '', scenario, variant = 'pattern', check } = exercise
   const { knobs, seed, editable, start } = exercise
@@ -22,11 +24,11 @@ export function describeExercise(
     targets: exercise.targets?.map(({ title, unit = '', atMost, atLeast }) =>
       omitUndefined({ title, unit, atMost, atLeast }),
     ),
-    ...(editable && describeTask(exercise, labChecks)),
+    ...describeTask(exercise, labChecks),
   })
 }
 
-function describeTask(exercise: Exercise, labChecks: readonly Check[]) {
+function describeTask(exercise: PlainExercise, labChecks: readonly PlainCheck[]) {
   const { alias, level, section, question, success, checklist, constraints } = exercise
   const describe = ({ checks, ...rest }: Requirement): DescribedRequirement => {
     const graded = listGradedChecks(exercise, labChecks)

@@ -47,6 +47,16 @@ export function resolveStartingCode(lab: LabFileMap, exercise: ExerciseFileSpec)
   return { files, overrides }
 }
 
+/** Returns the part of the starting code that a window cannot take from the lab's variants. */
+export function selectStartFiles(
+  lab: LabFileMap,
+  { id, editable = [] }: ExerciseFileSpec,
+  { files, overrides }: StartingCode,
+): LabFileMap {
+  if (hasOwnSystem(lab, id)) return files
+  return { ...overrides, ...Object.fromEntries(editable.map((file) => [file, files[file]!])) }
+}
+
 /**
  * Applies a solution or a wrong answer to the starting code. Returns the files that differ from the
  * exercise's variant, which is the `code` of a run or a submission.

@@ -74,10 +74,7 @@ describe('reading', () => {
     expect(listUnusedPatches(files, 'x')).toEqual(['exercises/x/wrong-b.patch'])
   })
 
-  test('requires editable for start.patch and a title for an alternative', () => {
-    expect(() => resolveExerciseEdits(lab, { ...exercise, editable: undefined })).toThrow(
-      'does not set editable',
-    )
+  test('requires a title for an alternative', () => {
     expect(() =>
       buildWrongAnswers({ ...lab, 'exercises/x/alternative-b.patch': diff('a', 'b') }),
     ).toThrow('alternative-b.patch, line 1: The answer has no title')

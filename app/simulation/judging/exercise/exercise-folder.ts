@@ -3,13 +3,15 @@
  * reads its folder, so leftover files cannot change a lab that imports its patches. The functions
  * that parse patches throw a {@link PatchError}.
  */
+
 import type { LabFileMap } from '../../../model/lab/lab-files.ts'
 import { formatList } from '../../../model/lab/name-suggestions.ts'
 import { getPatchPath, patchFolder } from '../../../model/lab/patch-files.ts'
 import type { ExerciseSolution } from '../../../model/protocol/exercise-types.ts'
-import type { Edit, Exercise } from '../../../model/sdk/orrery.d.ts'
+import type { Edit } from '../../../model/sdk/orrery.d.ts'
 import { parseAlternative, parseWrongAnswers, type WrongAnswerSection } from './answer-patches.ts'
 import { PatchError, parsePatch } from './parse-patch.ts'
+import type { PlainExercise } from './plain-exercise.ts'
 
 /** The patch with this name produces the starting code. */
 export const startPatchName = 'start'
@@ -55,15 +57,13 @@ function readPatch(lab: LabFileMap, exercise: string, name: string): Edit[] | un
 /** Returns what grading needs. It does not read the alternatives or the wrong answers. */
 export function resolveExerciseEdits(
   lab: LabFileMap,
-  { id, editable, start, solution }: Exercise,
+  { id, start, solution }: PlainExercise,
 ): { readonly start: readonly Edit[] | undefined; readonly solution: readonly Edit[] } {
   if (solution !== undefined) return { start, solution }
-  const startEdits = start ?? readPatch(lab, id, startPatchName)
-  if (startEdits !== undefined && editable === undefined) {
-    const reason = `The exercise '${id}' has its own starting code but does not set editable. In exercises.ts, list the files that the learner can edit.`
-    throw new PatchError(getPatchPath(id, startPatchName), 1, reason)
+  return {
+    start: start ?? readPatch(lab, id, startPatchName),
+    solution: readPatch(lab, id, solutionPatchName) ?? [],
   }
-  return { start: startEdits, solution: readPatch(lab, id, solutionPatchName) ?? [] }
 }
 
 /** Lists the names that a wrong answer can use as its base. */
@@ -103,10 +103,10 @@ function assertKnownBase(
 }
 
 /** Returns the answers that an exercise lists, followed by those in its folder. */
-export function collectExerciseAnswers(lab: LabFileMap, exercise: Exercise): ExerciseSolution {
+export function collectExerciseAnswers(lab: LabFileMap, exercise: PlainExercise): ExerciseSolution {
   const { id, answer = '', alternatives = [], wrong = [], equivalentMutants = {} } = exercise
   const edits = resolveExerciseEdits(lab, exercise).solution
-  const withoutTrigger = exercise.editable && exercise.incident?.withoutTrigger
+  const withoutTrigger = exercise.incident?.withoutTrigger
   const listed = {
     exercise: id,
     edits,

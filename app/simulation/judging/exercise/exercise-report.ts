@@ -12,6 +12,7 @@ import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { Story } from '../../../model/protocol/story-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
 import { inflectUnit } from '../../../model/trace/text/format-value.ts'
+import type { ExerciseTask } from './exercise-task.ts'
 import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
 
@@ -19,7 +20,7 @@ export type RequirementState = 'met' | 'failed' | 'untested'
 
 export interface ReportedRequirement extends TaskRequirement {
   readonly state: RequirementState
-  /** True if it is untested, although it held in a trial that passed before the failure. */
+  /** True if it is untested, although it held in the runs before the failure. */
   readonly hasHeldSoFar?: boolean
 }
 
@@ -146,19 +147,27 @@ function findViolated(
 function judgeRequirement(
   item: TaskRequirement,
   all: readonly TaskRequirement[],
-  { trials: logged = [], solved }: ExerciseVerdict,
+  { trials: logged = [], solved }: Pick<ExerciseVerdict, 'trials' | 'solved'>,
 ): 'met' | 'held' | 'untested' {
   // The verdict lists the race tests as a trial only if they failed.
   const state = solved ? 'passed' : 'unfinished'
-  const raceTrial: GradedTrial = { name: 'races', state, checks: item.checks }
+  const raceTrial: GradedTrial = { name: 'races', state, checks: solved ? item.checks : [] }
   const trials = item.trials?.includes('races') ? [...logged, raceTrial] : logged
   const listCovered = ({ name }: GradedTrial) =>
     item.checks.filter((check) => coversTrial(item, all, check, name))
   const relevant = trials.filter((trial) => listCovered(trial).length > 0)
-  const passed = relevant.filter((trial) => trial.state === 'passed')
-  if (!passed.some((trial) => listCovered(trial).some((check) => trial.checks.includes(check))))
-    return 'untested'
-  return passed.length === relevant.length ? 'met' : 'held'
+  const hasHeld = (trial: GradedTrial) =>
+    trial.state !== 'failed' && listCovered(trial).some((check) => trial.checks.includes(check))
+  if (!relevant.some(hasHeld)) return 'untested'
+  return relevant.every((trial) => trial.state === 'passed') ? 'met' : 'held'
+}
+
+/** Returns the texts of the requirements that have held in the runs so far. */
+export function listHeldRequirements(task: ExerciseTask, trials: readonly GradedTrial[]): string[] {
+  const all = [...task.checklist, ...task.constraints]
+  const hasHeld = (item: TaskRequirement) =>
+    judgeRequirement(item, all, { trials, solved: false }) !== 'untested'
+  return all.filter(hasHeld).map(({ text }) => text)
 }
 
 /** After a failure, only the failing run is measured, and only if it is of the main trial. */

@@ -65,12 +65,12 @@ export const capitalize = (text: string): string =>
   text.replace(/^[a-z](?=[a-z-]*[ ,])/, (letter) => letter.toUpperCase())
 
 function deriveChecklist(
-  { check, editable, level }: ExerciseDescription,
+  { check, level }: ExerciseDescription,
   lab: Pick<LabDescription, 'checks'>,
 ): TaskRequirement[] {
   if (check === undefined) return []
   const own = { text: toSentence(check.name), checks: [check.id] }
-  if (editable === undefined || level === 'warm-up') return [own]
+  if (level === 'warm-up') return [own]
   const standard = (standardText: keyof typeof standardTexts, checks: readonly string[]) =>
     checks.length === 0 ? [] : [{ text: standardTexts[standardText], standardText, checks }]
   const others = lab.checks.flatMap(({ id, kind }) => (kind === 'sometimes' ? [] : (id ?? [])))

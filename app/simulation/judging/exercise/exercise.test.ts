@@ -4,7 +4,7 @@ import type { CheckResult } from '../../../model/protocol/run-types.ts'
 import type { Check, Exercise, LabSpec } from '../../../model/sdk/orrery.d.ts'
 import { createLabDefinition } from '../../definition/lab-definition.ts'
 import { applyExerciseEdits } from './apply-edits.ts'
-import { findExerciseFailure, getChecksSuspendedByExercise } from './find-grading-failure.ts'
+import { findExerciseFailure } from './find-grading-failure.ts'
 import { planGradingTrials } from './plan-grading-runs.ts'
 import { diffExerciseEdits } from './solution-diff.ts'
 
@@ -52,21 +52,13 @@ test('grades a submission on five seeds of its scenario and then on its trials',
   ])
 })
 
-test('grades an exercise that predates trials with a single run', () => {
-  expect(planWith({}).map(({ seeds }) => seeds)).toEqual([1])
-})
-
 const result = (name: string, overrides: Partial<CheckResult> = {}): CheckResult => {
   return { name, kind: 'always', judged: true, held: true, witness: null, count: 0, ...overrides }
 }
 const broken = (because: string) => ({ held: false, witness: { event: 9, because }, count: 1 })
 /** Returns the failure message for a run with these check results, or `solved`. */
 const gradeChecks = (checks: readonly CheckResult[], overrides: Partial<Exercise> = {}) => {
-  const before: Exercise = { ...task, id: 'before', suspends: ['kept'] }
-  const exercise = { ...task, wrong: [], ...overrides }
-  const after: Exercise = { ...task, id: 'after', suspends: ['sold'] }
-  const suspended = getChecksSuspendedByExercise([before, exercise, after], exercise)
-  return findExerciseFailure(exercise, suspended, 'calm', checks)?.because ?? 'solved'
+  return findExerciseFailure({ ...task, ...overrides }, 'calm', checks)?.because ?? 'solved'
 }
 
 test('evaluates the exercise check first and then the lab checks that are not suspended', () => {
@@ -82,8 +74,6 @@ test('evaluates the exercise check first and then the lab checks that are not su
     'no table',
   )
   expect(gradeChecks([own, result('seen', { kind: 'sometimes', held: false })])).toBe('solved')
-  expect(gradeChecks([own, result('kept', broken('o-1 is gone'))])).toBe('solved')
-  expect(findExerciseFailure(task, new Set(), 'calm', [own, lost])).toBeNull()
 })
 
 test('fails a run in which the exercise check was not evaluated', () => {
@@ -131,14 +121,4 @@ test('shows a solution as a diff with two lines of context', () => {
     ['shop.ts:1', ' one', '-two', '+twice', '+twice', ' three', ' four'],
     ['shop.ts:6', ' six', ' seven', '-eight', ' '],
   ])
-})
-
-test('does not carry suspended checks into or out of an exercise with its own code', () => {
-  const exercises: Exercise[] = [
-    { ...task, suspends: ['first'] },
-    { ...task, suspends: ['second'], editable: ['shop.ts'] },
-    { ...task, suspends: ['third'] },
-  ]
-  const suspended = exercises.map((item) => [...getChecksSuspendedByExercise(exercises, item)])
-  expect(suspended).toEqual([['first'], ['second'], ['first', 'third']])
 })

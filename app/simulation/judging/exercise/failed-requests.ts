@@ -53,6 +53,13 @@ export function tallyRequests(run: Run, hasFaults: boolean): RequestTally {
   }
 }
 
+/**
+ * Returns how many failures are as good as an expected number. A count of independent events has a
+ * standard deviation of about its square root.
+ */
+export const tolerateFailures = (expected: number): number =>
+  Math.floor(expected + 2 * Math.sqrt(expected))
+
 /** A fault that counts calls or messages affects different requests in different designs. */
 const allowanceForFaults = 2
 
@@ -60,12 +67,10 @@ const allowanceForFaults = 2
 function computeAllowedFailures(answer: RequestTally, reference: RequestTally): number {
   // A closed-loop load sends more requests to a faster design, so the same share may fail.
   const expected = reference.failed * Math.max(1, answer.total / Math.max(1, reference.total))
-  // A count of independent events has a standard deviation of about its square root.
-  const noise = 2 * Math.sqrt(expected)
   // The requests in flight at a crash depend on the design. Batching, for example, holds more.
   const interrupted = reference.crashes > 0 ? answer.interrupted : 0
   const allowed =
-    Math.floor(expected + noise) + interrupted + (answer.hasFaults ? allowanceForFaults : 0)
+    tolerateFailures(expected) + interrupted + (answer.hasFaults ? allowanceForFaults : 0)
   // No tolerance lets an answer fail every request if the reference serves some.
   return reference.failed < reference.total ? Math.min(allowed, answer.total - 1) : allowed
 }

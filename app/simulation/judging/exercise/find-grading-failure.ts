@@ -1,8 +1,8 @@
 /** Determines from the check results of one run why a submission fails. */
+
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import { type CheckResult, isCheckViolated } from '../../../model/protocol/run-types.ts'
-import type { Check, Exercise } from '../../../model/sdk/orrery.d.ts'
-import { isSingleRunExercise } from './plan-grading-runs.ts'
+import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 
 /** A check that a submission fails in one run. */
 export interface ExerciseFailure {
@@ -15,20 +15,9 @@ export interface ExerciseFailure {
   readonly isRenamed?: true
 }
 
-/**
- * Returns the lab checks that a submission may violate: those suspended by this exercise or by an
- * earlier one. Users keep editing the same code, so it may still contain earlier solutions. An
- * exercise with `editable` has its own code, so its suspensions apply only to itself.
- */
-export function getChecksSuspendedByExercise(
-  exercises: readonly Exercise[],
-  exercise: Exercise,
-): ReadonlySet<string> {
-  if (exercise.editable !== undefined) return new Set(exercise.suspends)
-  const until = exercises.indexOf(exercise) + 1
-  const sharingCode = exercises.slice(0, until).filter(({ editable }) => editable === undefined)
-  return new Set(sharingCode.flatMap(({ suspends = [] }) => suspends))
-}
+/** Returns whether an exercise lets its answers violate a check of the lab. */
+export const isSuspended = ({ suspends = [] }: PlainExercise, name: string, id = name): boolean =>
+  suspends.includes(name) || suspends.includes(id)
 
 /**
  * Returns the first failed check. The exercise's own check comes first and must have been
@@ -36,8 +25,7 @@ export function getChecksSuspendedByExercise(
  * included the exercise.
  */
 export function findExerciseFailure(
-  exercise: Exercise,
-  suspended: ReadonlySet<string>,
+  exercise: PlainExercise,
   scenario: string,
   checks: readonly CheckResult[],
 ): ExerciseFailure | null {
@@ -54,11 +42,9 @@ export function findExerciseFailure(
     }
   }
   if (own !== undefined && !own.held) return { ...toFailure(own), because: explainFailure(own) }
-  if (isSingleRunExercise(exercise)) return null
-  const blocking = checks.filter((result) => {
-    const isSuspended = suspended.has(result.name) || suspended.has(result.id ?? result.name)
-    return result !== own && !isSuspended && blocksAnswer(result)
-  })
+  const blocking = checks.filter(
+    (it) => it !== own && !isSuspended(exercise, it.name, it.id) && blocksAnswer(it),
+  )
   const broken = blocking.find(({ isRenamed }) => !isRenamed) ?? blocking[0]
   return broken === undefined ? null : toFailure(broken)
 }
@@ -68,7 +54,7 @@ const blocksAnswer = (result: CheckResult): boolean =>
   isCheckViolated(result) || (!result.judged && result.kind !== 'sometimes')
 
 /** A check without a role is an invariant, unless it only looks for an example. */
-export const isInvariant = ({ kind, role }: Check): boolean =>
+export const isInvariant = ({ kind, role }: PlainCheck): boolean =>
   kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
 
 /**
@@ -76,18 +62,19 @@ export const isInvariant = ({ kind, role }: Check): boolean =>
  * did not design the trial, so a check whose precondition does not occur is not a failure.
  */
 export function listDefaultTrialFailures(
-  { check: own }: Exercise,
-  labChecks: readonly Check[],
-  { suspended, invariantsOnly }: { suspended: ReadonlySet<string>; invariantsOnly: boolean },
+  exercise: PlainExercise,
+  labChecks: readonly PlainCheck[],
+  { invariantsOnly }: { invariantsOnly: boolean },
   results: readonly CheckResult[],
 ): ExerciseFailure[] {
+  const { check: own } = exercise
   const required = [own, ...labChecks]
     .filter((check) => !invariantsOnly || isInvariant(check))
     .map(({ name }) => name)
   return results.flatMap((result) => {
     if (result.held || !required.includes(result.name)) return []
     if (result.name === own.name) return { ...toFailure(result), because: explainFailure(result) }
-    if (suspended.has(result.name) || suspended.has(result.id ?? result.name)) return []
+    if (isSuspended(exercise, result.name, result.id)) return []
     return blocksAnswer(result) ? toFailure(result) : []
   })
 }

@@ -2,8 +2,15 @@
  * Plans the runs that a submission must pass: the exercise's scenario on several seeds, and then
  * its trials.
  */
+
 import type { RaceRunSettings } from '../../../model/protocol/race-types.ts'
-import type { Exercise, Fault, LabSpec, Trial } from '../../../model/sdk/orrery.d.ts'
+import type { Exercise, Fault, Trial } from '../../../model/sdk/orrery.d.ts'
+import type { PlainExercise } from './plain-exercise.ts'
+
+/** The part of a lab's definition from which trials are planned. */
+export interface ScenarioSeeds {
+  readonly scenarios: Readonly<Record<string, { readonly seed?: number | undefined }>>
+}
 
 /** A group of runs that differ only in their seed or crash point. */
 export interface PlannedGradingTrial {
@@ -17,44 +24,35 @@ export interface PlannedGradingTrial {
   readonly seed: number
   readonly seeds: number
   /**
-   * Replaces the scenario's faults with crashes at SDK calls, a sample of what a sweep tries with
-   * `crashes: 'calls'`. Grading does not use the complete set of crash points, because that would
-   * change the verdicts of released exercises.
+   * Replaces the scenario's faults with crashes at SDK calls. To keep a verdict quick, they are a
+   * sample of what a sweep tries with `crashes: 'calls'`.
    */
   readonly crashPoints: boolean
 }
 
-/**
- * Returns whether an exercise predates trials. Such an exercise is still graded by one run and its
- * own check, because its solution may not have been tested on anything else.
- */
-export const isSingleRunExercise = ({ trials, suspends, wrong, editable }: Exercise): boolean =>
-  trials === undefined && suspends === undefined && wrong === undefined && editable === undefined
-
 /** A warm-up has one seed for each trial and no default trials. */
-export const isWarmUp = ({ level, editable }: Pick<Exercise, 'level' | 'editable'>): boolean =>
-  level === 'warm-up' && editable !== undefined
+export const isWarmUp = ({ level }: Pick<Exercise, 'level'>): boolean => level === 'warm-up'
 
 /** Whether an answer may fail only about as many requests as the reference solution. */
-export const limitsFailedRequests = ({ skip, privateSolution }: Exercise): boolean =>
+export const limitsFailedRequests = ({ skip, privateSolution }: PlainExercise): boolean =>
   skip?.failedRequests === undefined && !privateSolution
 
 export const mainTrialName = 'main'
 export const raceTrialName = 'races'
 
 /** Lists the kinds of fault that the default trials inject. */
-export function listDefaultFaultKinds(exercise: Exercise): ('duplicate' | 'crash')[] {
-  if (exercise.editable === undefined || isWarmUp(exercise) || exercise.privateSolution) return []
+export function listDefaultFaultKinds(exercise: PlainExercise): ('duplicate' | 'crash')[] {
+  if (isWarmUp(exercise) || exercise.privateSolution) return []
   return (['duplicate', 'crash'] as const).filter((kind) => exercise.skip?.[kind] === undefined)
 }
 
 /** Returns the trials of an exercise in grading order. */
 export function planGradingTrials(
-  spec: LabSpec,
-  exercise: Exercise,
+  spec: ScenarioSeeds,
+  exercise: PlainExercise,
   ownSeeds?: number,
 ): PlannedGradingTrial[] {
-  const defaultSeeds = isSingleRunExercise(exercise) || isWarmUp(exercise) ? 1 : 5
+  const defaultSeeds = isWarmUp(exercise) ? 1 : 5
   const main = { name: mainTrialName, seeds: ownSeeds }
   return [main, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial
@@ -71,7 +69,7 @@ export function planGradingTrials(
   })
 }
 
-export function planDeclaredRaces(spec: LabSpec, exercise: Exercise): RaceRunSettings[] {
+export function planDeclaredRaces(spec: ScenarioSeeds, exercise: PlainExercise): RaceRunSettings[] {
   const [, ...races] = planGradingTrials(spec, { ...exercise, trials: exercise.races ?? [] })
   return races.map(({ scenario, seed, knobs, faults }) => {
     return { scenario, seed, knobs, faults, withoutScenarioFaults: true }
@@ -85,9 +83,12 @@ export const defaultTrialSeeds = 3
  * Returns the default trials on the lab's other scenarios. It omits the scenarios that the exercise
  * skips and those that a declared trial already runs unchanged.
  */
-export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGradingTrial[] {
-  const { editable, trials = [], skip = {} } = exercise
-  if (editable === undefined || isWarmUp(exercise)) return []
+export function planOtherScenarios(
+  spec: ScenarioSeeds,
+  exercise: PlainExercise,
+): PlannedGradingTrial[] {
+  const { trials = [], skip = {} } = exercise
+  if (isWarmUp(exercise)) return []
   const unchanged = trials.filter(({ knobs, faults, crashPoints }) => {
     return knobs === undefined && faults === undefined && !crashPoints
   })

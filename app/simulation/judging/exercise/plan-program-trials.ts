@@ -2,13 +2,13 @@
  * Plans the runs that an outside program must pass. Each takes real time, so there is one seed of
  * each trial, and four crashes take the place of the crash points and the default faults.
  */
+
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../model/protocol/program-types.ts'
 import type { Check, Exercise, Fault, LabSpec } from '../../../model/sdk/orrery.d.ts'
 import { databaseTargetPrefix } from '../../../model/trace/fault-target-names.ts'
-import { getChecksSuspendedByExercise, isInvariant } from './find-grading-failure.ts'
+import { isInvariant, isSuspended } from './find-grading-failure.ts'
 import {
-  isSingleRunExercise,
   limitsFailedRequests,
   listDefaultFaultKinds,
   type PlannedGradingTrial,
@@ -31,7 +31,6 @@ const commitDelayMs = 40
 interface ExerciseContext {
   readonly spec: LabSpec
   readonly checks: readonly Check[]
-  readonly exercises: readonly Exercise[]
 }
 
 function toProgramTrial(trial: PlannedGradingTrial, isDeclared: boolean): ProgramTrial {
@@ -111,19 +110,17 @@ function listTrials(spec: LabSpec, exercise: Exercise, service: string): Program
 }
 
 export function planProgramTrials(
-  { spec, checks, exercises }: ExerciseContext,
+  { spec, checks }: ExerciseContext,
   exercise: Exercise | undefined,
   service: string,
 ): ProgramPlan {
-  const suspended = exercise ? getChecksSuspendedByExercise(exercises, exercise) : new Set()
-  const labChecks = exercise && isSingleRunExercise(exercise) ? [] : checks
   return {
     ownCheck: exercise && getCheckId(exercise.check),
     trials: exercise ? listTrials(spec, exercise, service) : [],
-    checks: [...(exercise ? [exercise.check] : []), ...labChecks].map((check) => ({
+    checks: [...(exercise ? [exercise.check] : []), ...checks].map((check) => ({
       id: getCheckId(check),
       isInvariant: isInvariant(check),
-      isSuspended: suspended.has(check.name) || suspended.has(getCheckId(check)),
+      isSuspended: exercise !== undefined && isSuspended(exercise, check.name, getCheckId(check)),
       scenarios: check.scenarios,
     })),
     limitsFailedRequests: exercise === undefined || limitsFailedRequests(exercise),

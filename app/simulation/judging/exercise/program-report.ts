@@ -1,9 +1,25 @@
 /** What the terminal, `--json`, and the window say about an outside program. */
+
 import type { OmittedCheck, ProgramOutputLine } from '../../../model/protocol/program-types.ts'
 import type { Story } from '../../../model/protocol/story-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
-import type { ProgramVerdict } from './decide-program-verdict.ts'
 import type { ReportedRequirement } from './exercise-report.ts'
+import type { ExerciseFailure } from './find-grading-failure.ts'
+
+export interface WithheldVerdict {
+  readonly result: 'withheld'
+  readonly cause: 'start' | 'fault' | 'overload' | 'latency' | 'limit' | 'check' | 'run'
+  /** Both are complete sentences. */
+  readonly reason: string
+  readonly remedy: string
+  /** The fault that did not occur or is not supported. */
+  readonly fault?: Fault
+}
+
+export type ProgramVerdict =
+  | { readonly result: 'passed' }
+  | { readonly result: 'failed'; readonly failure: ExerciseFailure }
+  | WithheldVerdict
 
 export interface ReportedProgramTrial {
   readonly scenario: string

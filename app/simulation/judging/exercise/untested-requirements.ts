@@ -1,14 +1,15 @@
 /** Finds the requirements of an exercise that a check's precondition kept from being tested. */
+
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import type { GradedTrial } from '../../../model/protocol/exercise-types.ts'
-import type { Check, Exercise } from '../../../model/sdk/orrery.d.ts'
 import { describeExercise } from './describe-exercise.ts'
 import { coversTrial } from './exercise-report.ts'
 import { getExerciseTask } from './exercise-task.ts'
 import { type ExerciseFailure, isInvariant } from './find-grading-failure.ts'
+import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 
 export interface UntestedRequirement {
-  readonly check: Check
+  readonly check: PlainCheck
   /** The trials that could have tested the requirement. */
   readonly trials: readonly string[]
   /** The failure to report if one of them tests it for the reference solution. */
@@ -17,8 +18,8 @@ export interface UntestedRequirement {
 
 /** `trials` are those of an answer that has failed no check. */
 export function listUntestedRequirements(
-  exercise: Exercise,
-  labChecks: readonly Check[],
+  exercise: PlainExercise,
+  labChecks: readonly PlainCheck[],
   trials: readonly GradedTrial[],
 ): UntestedRequirement[] {
   const checks = labChecks
@@ -49,7 +50,7 @@ export function listUntestedRequirements(
   )
 }
 
-function explainUntestedCheck({ name, precondition }: Check): string {
+function explainUntestedCheck({ name, precondition }: PlainCheck): string {
   const condition = precondition ?? 'its `when` condition holds'
   return (
     `This requirement could not be checked. “${name}” applies only if ${condition}. ` +

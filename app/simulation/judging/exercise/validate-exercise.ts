@@ -1,4 +1,4 @@
-/** Validates the fields of an exercise that declares its editable files. */
+/** Validates the fields of an exercise. */
 import { findClosestName } from '../../../model/lab/name-suggestions.ts'
 import type { Exercise, SkippedTrials } from '../../../model/sdk/orrery.d.ts'
 
@@ -21,14 +21,8 @@ export function findExerciseFieldProblem(
   if (!isRecord(equivalentMutants) || !Object.values(equivalentMutants).every(isReason)) {
     return "has invalid equivalentMutants. Use an object that maps each mutant's ID to the reason."
   }
-  if (editable === undefined) {
-    const field = (['start', 'skip'] as const).find((name) => exercise[name] !== undefined)
-    return field
-      ? `sets ${field} but not editable. List the files that the learner can edit.`
-      : null
-  }
   const isFileList = Array.isArray(editable) && editable.every((file) => typeof file === 'string')
-  if (!isFileList || editable.length === 0) {
+  if (editable !== undefined && (!isFileList || editable.length === 0)) {
     return "must list at least one file under editable, as in editable: ['order.ts']."
   }
   if (!Array.isArray(start)) return 'has an invalid start. Use an array of edits.'

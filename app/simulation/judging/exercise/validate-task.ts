@@ -4,6 +4,7 @@ import { findCheckByReference, type NamedCheck } from '../../../model/lab/check-
 import { isStableId, stableIdRule } from '../../../model/lab/id-marker.ts'
 import type { Check, Exercise, Requirement } from '../../../model/sdk/orrery.d.ts'
 import { failedRequestsCheck } from './failed-requests.ts'
+import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 import {
   isWarmUp,
   limitsFailedRequests,
@@ -21,7 +22,10 @@ const isTextList = (value: unknown): boolean =>
   Array.isArray(value) && value.length > 0 && value.every(isText)
 
 /** Lists the checks that a requirement can name. */
-export function listGradedChecks(exercise: Exercise, labChecks: readonly Check[]): NamedCheck[] {
+export function listGradedChecks(
+  exercise: PlainExercise,
+  labChecks: readonly PlainCheck[],
+): NamedCheck[] {
   const { check, suspends = [] } = exercise
   const suspended = suspends.map((name) => findCheckByReference(labChecks, name))
   return [
@@ -31,16 +35,12 @@ export function listGradedChecks(exercise: Exercise, labChecks: readonly Check[]
   ]
 }
 
-/**
- * Returns the rest of a sentence that starts with the exercise's name, or null if it is valid. An
- * exercise without `editable` does not use these fields.
- */
+/** Returns the rest of a sentence that starts with the exercise's name, or null if it is valid. */
 export function findTaskProblem(
   exercise: Exercise,
   exercises: readonly Exercise[],
   labChecks: readonly Check[],
 ): string | null {
-  if (exercise.editable === undefined) return null
   const { level, alias, question, answer, trials = [] } = exercise
   if (level !== undefined && !levels.includes(level))
     return `has the unknown level '${level}'. Valid levels: ${levels.join(', ')}.`

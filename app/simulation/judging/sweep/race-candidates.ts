@@ -1,4 +1,6 @@
 /** Selects the few runs that the race tests repeat, and plans their faults. */
+
+import type { RaceFailure } from '../../../model/protocol/race-types.ts'
 import {
   harmlessHoldMs,
   maxCommitDelayMs,
@@ -7,6 +9,8 @@ import {
   type RaceTestSummary,
   type TransactionOverlap,
 } from '../../../model/protocol/race-types.ts'
+import type { CheckResult } from '../../../model/protocol/run-types.ts'
+import { isCheckViolated } from '../../../model/protocol/run-types.ts'
 import type { Fault, OverlapOptions } from '../../../model/sdk/orrery.d.ts'
 import { groupBy } from '../../../model/trace/collections.ts'
 import { databaseTargetPrefix } from '../../../model/trace/fault-target-names.ts'
@@ -181,6 +185,23 @@ export function selectRaceCandidates(
     ({ settings }) => !planned.has(JSON.stringify(settings)),
   )
   return [...held, ...delayed, ...competing]
+}
+
+/**
+ * A check that also fails if transactions run one at a time does not show a race. For example, a
+ * delayed commit exceeds a latency limit whether or not transactions overlap.
+ */
+export function listRaceFailures(
+  overlapping: readonly CheckResult[],
+  serial: readonly CheckResult[],
+): RaceFailure[] {
+  const excused = serial.filter(isCheckViolated).map(({ name }) => name)
+  return overlapping
+    .filter((result) => isCheckViolated(result) && !excused.includes(result.name))
+    .map(({ name, id, witness }) => {
+      const { because = '', event = 0, requirements } = witness ?? {}
+      return { check: name, checkId: id, ...(requirements && { requirements }), because, event }
+    })
 }
 
 export const createAbortedRaceTests = (reason: string): RaceTestSummary['untested'] => ({

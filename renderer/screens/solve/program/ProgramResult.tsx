@@ -1,4 +1,5 @@
 /** The last result of the learner's program, with its history and its output. */
+
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { StarterStatus } from '../../../../app/contract/starters.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'

@@ -13,10 +13,11 @@ import {
   findEstimatedTrial,
   hashDesign,
 } from '../../../../app/design/challenge/design-workspace.ts'
-import type { JudgingProgress, RunMoment } from '../../../../app/design/challenge/verdict-types.ts'
+import type { RunMoment } from '../../../../app/design/challenge/verdict-types.ts'
 import type { Board } from '../../../../app/design/whiteboard/board-types.ts'
 import { generateDesign } from '../../../../app/design/whiteboard/generate-design.ts'
 import { splitFaultList } from '../../../../app/model/protocol/input-settings.ts'
+import type { JudgeProgress } from '../../../../app/model/protocol/task-types.ts'
 import { catalogueStore } from '../../../base/store/catalog.ts'
 import { getDesignFiles } from '../../../base/store/design-files.ts'
 import { showVariant } from '../../../base/store/displayed-code.ts'
@@ -40,7 +41,7 @@ type ChallengeProgress = ApiResult<'challengeProgress'>
 interface Submission {
   readonly challenge: string
   readonly stage: number
-  readonly progress: JudgingProgress | null
+  readonly progress: JudgeProgress | null
 }
 
 export const challengeStore = createStore<{

@@ -50,7 +50,7 @@ export function Result({ state }: { state: StageState }) {
           {t('challenge.judgingRun', {
             run: Math.min(progress.done + 1, progress.total),
             total: progress.total,
-            title: progress.title,
+            title: progress.title ?? '',
           })}
         </p>
       )}

@@ -5,7 +5,8 @@
  * A violated safety invariant, such as a double charge, counts on any computer. A missing effect
  * counts if the program had time to produce it. A failed request counts only if nothing was late.
  */
-import { formatList } from '../../../model/lab/name-suggestions.ts'
+
+import { formatList } from '../model/lab/name-suggestions.ts'
 import {
   type ProgramInterruption,
   type ProgramPlan,
@@ -13,19 +14,21 @@ import {
   type ProgramTiming,
   type ProgramTrial,
   programLimits,
-} from '../../../model/protocol/program-types.ts'
-import {
-  type CheckResult,
-  isCheckViolated,
-  type RunResult,
-} from '../../../model/protocol/run-types.ts'
-import type { Fault } from '../../../model/sdk/orrery.d.ts'
-import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
-import { compareFailedRequests, type RequestTally } from './failed-requests.ts'
-import type { ExerciseFailure } from './find-grading-failure.ts'
-import { raceTrialName } from './plan-grading-runs.ts'
+} from '../model/protocol/program-types.ts'
+import { type CheckResult, isCheckViolated, type RunResult } from '../model/protocol/run-types.ts'
+import type { Fault } from '../model/sdk/orrery.d.ts'
+import { getServiceOfInstance } from '../model/trace/fault-target-names.ts'
+import type { RequestTally } from '../simulation/judging/exercise/failed-requests.ts'
+import type { ExerciseFailure } from '../simulation/judging/exercise/find-grading-failure.ts'
+import { raceTrialName } from '../simulation/judging/exercise/plan-grading-runs.ts'
+import type {
+  ProgramVerdict,
+  WithheldVerdict,
+} from '../simulation/judging/exercise/program-report.ts'
+import { listBrokenRules } from './rules.ts'
 
-export interface RunFacts extends Pick<RunResult, 'checks' | 'idleFaults' | 'error' | 'virtualMs'> {
+export interface RunFacts
+  extends Pick<RunResult, 'checks' | 'idleFaults' | 'uncaught' | 'error' | 'virtualMs'> {
   readonly requests: RequestTally
 }
 
@@ -48,21 +51,6 @@ export interface TrialFacts {
   readonly reference: RunFacts & { readonly hasWork: boolean }
   readonly run: ProgramRunFacts
 }
-
-export interface WithheldVerdict {
-  readonly result: 'withheld'
-  readonly cause: 'start' | 'fault' | 'overload' | 'latency' | 'limit' | 'check' | 'run'
-  /** Both are complete sentences. */
-  readonly reason: string
-  readonly remedy: string
-  /** The fault that did not occur or is not supported. */
-  readonly fault?: Fault
-}
-
-export type ProgramVerdict =
-  | { readonly result: 'passed' }
-  | { readonly result: 'failed'; readonly failure: ExerciseFailure }
-  | WithheldVerdict
 
 /** How much a failure depends on time. */
 type FailureClass = 'safety' | 'liveness' | 'timing'
@@ -219,15 +207,16 @@ function listFailures(facts: TrialFacts): { failure: ExerciseFailure; class: Fai
     const failure = { check: 'the program does the work of its service', because, event: 0 }
     failures.push({ failure, class: 'liveness' })
   }
-  const isComparable = reference.idleFaults.length <= run.idleFaults.length
   // A program that is still warming up can have every request in flight when it is killed.
   const { total, failed, interrupted } = run.requests
   const answered = { total: total - interrupted, failed: failed - interrupted, interrupted: 0 }
-  const excess =
-    plan.limitsFailedRequests && isComparable
-      ? compareFailedRequests({ ...run.requests, ...answered }, reference.requests)
-      : null
-  if (excess !== null) failures.push({ failure: excess, class: 'timing' })
+  const requests = plan.limitsFailedRequests ? { ...run.requests, ...answered } : undefined
+  for (const { isLastResort, ...failure } of listBrokenRules(
+    'program',
+    { ...run, requests },
+    reference,
+  ))
+    failures.push({ failure, class: 'timing' })
   return failures
 }
 

@@ -1,5 +1,5 @@
 /**
- * Decides whether a learner's code does what an experiment asks. It compares the results of
+ * The plan of an experiment: it decides whether a learner's code does what is asked. It compares
  * runs and never their code, so any change with the same effect is accepted.
  *
  * The code is done if it passes the checks that the suggested code passes, causes each `expect`,
@@ -9,27 +9,20 @@
  * `exact` names must be the same. In each further run, the code must also pass the checks that the
  * suggested code passes there. In the lab's other scenarios, it must cause no new failure.
  */
-import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
-import type { ChartRun } from '../../analysis/charts/chart-types.ts'
-import {
-  measureQuantity,
-  nameTotal,
-  type Quantity,
-} from '../../analysis/compare/measure-quantity.ts'
-import { findNewException } from '../../analysis/compare/new-exception.ts'
-import {
-  type ChangedTotal,
-  listTotals,
-  nameChange,
-} from '../../analysis/compare/outcome-changes.ts'
-import { containsName } from '../../model/lab/name-uses.ts'
-import type { ReplacedName } from '../../model/lab/replaced-names.ts'
-import {
-  type CheckResult,
-  isCheckViolated,
-  type RunResult,
-} from '../../model/protocol/run-types.ts'
-import type { FurtherRun, NoteSuggestion } from './note-panes.ts'
+
+import type { ChartDefinition } from '../analysis/charts/chart-definition.ts'
+import type { ChartRun } from '../analysis/charts/chart-types.ts'
+import { measureQuantity, nameTotal, type Quantity } from '../analysis/compare/measure-quantity.ts'
+import { findNewException } from '../analysis/compare/new-exception.ts'
+import { type ChangedTotal, listTotals, nameChange } from '../analysis/compare/outcome-changes.ts'
+import type { FurtherRun, NoteSuggestion } from '../content/course/note-panes.ts'
+import { containsName } from '../model/lab/name-uses.ts'
+import type { ReplacedName } from '../model/lab/replaced-names.ts'
+import { type CheckResult, isCheckViolated, type RunResult } from '../model/protocol/run-types.ts'
+import { tolerateFailures } from '../simulation/judging/exercise/failed-requests.ts'
+import type { Plan } from './plan.ts'
+import { mapSteps, planInOrder, planRun } from './plan.ts'
+import { listBrokenRules, toFailedCheck } from './rules.ts'
 
 export type JudgedRun = ChartRun & { readonly result: RunResult }
 
@@ -54,7 +47,6 @@ type Goal = Pick<NoteSuggestion, 'expected' | 'quantity' | 'isCost' | 'limit' | 
 /** Equivalent code shifts the random latencies, so it achieves only about the same change. */
 const minShareOfChange = 0.8
 const chartLabelKeys = ['id', 'title', 'label', 'unit', 'about']
-const maxFailureGrowth = 1.25
 const maxLimitedGrowth = 1.5
 const programmingErrorPattern =
   /is not (defined|a function|iterable)|Cannot (read|access|destructure)/
@@ -107,7 +99,9 @@ function listErrors({ suggested, attempt }: Omit<ExperimentRuns, 'original'>): S
   const caught = findNewException(suggested.trace, attempt.trace, undefined, [])
   const isMistake = caught && programmingErrorPattern.test(caught.message)
   const error = uncaught ?? (isMistake ? caught : undefined)
-  return error ? [{ kind: 'error', message: error.message }] : []
+  if (error) return [{ kind: 'error', message: error.message }]
+  const broken = listBrokenRules('experiment', attempt.result, suggested.result)
+  return broken.map((rule) => ({ kind: 'check', check: toFailedCheck(rule) }))
 }
 
 /** Returns the reasons why the attempt is not done, with the most direct one first. */
@@ -137,7 +131,7 @@ function listShortfalls(
       nameTotal(total) === goal.limit && (value ?? Infinity) > total.after * maxLimitedGrowth
     const isInexact = nameTotal(total) === goal.exact && value !== total.after
     // Most checks also hold if the code rejects every request.
-    const allowedFailures = Math.ceil(Math.max(total.before, total.after) * maxFailureGrowth)
+    const allowedFailures = tolerateFailures(Math.max(total.before, total.after))
     const failsTooOften = total.measure === 'failed' && (value ?? 0) > allowedFailures
     const isTarget =
       goal.expected.includes(nameChange(total)) ||
@@ -160,11 +154,13 @@ function listChartNames(value: unknown): string[] {
   )
 }
 
-/** Executes some code in the note's own run, or in a further one. */
-export type ExperimentRunner = (
-  code: keyof ExperimentRuns,
-  further?: FurtherRun,
-) => Promise<JudgedRun>
+/** Some code in the note's own run, or in a further one. */
+export interface ExperimentRun {
+  readonly code: keyof ExperimentRuns
+  readonly further?: FurtherRun
+}
+
+type ExperimentPlan<Outcome> = Plan<ExperimentRun, JudgedRun, Outcome>
 
 export interface Judgment {
   /** Empty if the attempt is done. */
@@ -183,29 +179,42 @@ function isFailure(shortfall: Shortfall, { result }: JudgedRun): boolean {
   return isUnevaluated || isCheckViolated(check)
 }
 
+function planCodes(
+  codes: readonly ExperimentRun['code'][],
+  further?: FurtherRun,
+): ExperimentPlan<JudgedRun[]> {
+  const runs = codes.map((code) => ({ code, ...(further && { further }) }))
+  return planInOrder(
+    runs.map((run) => planRun<ExperimentRun, JudgedRun>(run)),
+    () => false,
+  )
+}
+
+function* judgeFurtherRun(further: FurtherRun, isDeclared: boolean): ExperimentPlan<Shortfall[]> {
+  const [suggested, attempt] = yield* planCodes(['suggested', 'attempt'], further)
+  const pair = { suggested: suggested!, attempt: attempt! }
+  return [...listErrors(pair), ...listCheckShortfalls([], pair)].filter(
+    (shortfall) => isDeclared || isFailure(shortfall, pair.attempt),
+  )
+}
+
 /** Stops at the first run in which the attempt is not done. */
-export async function judgeExperiment(
+export function* planExperiment(
   goal: Goal & Pick<NoteSuggestion, 'furtherRuns'> & { readonly otherScenarios: readonly string[] },
   charts: readonly ChartDefinition[],
-  execute: ExperimentRunner,
-): Promise<Judgment> {
-  const runs = {
-    suggested: await execute('suggested'),
-    original: await execute('original'),
-    attempt: await execute('attempt'),
-  }
+): ExperimentPlan<Judgment> {
+  const [suggested, original, attempt] = yield* planCodes(['suggested', 'original', 'attempt'])
+  const runs = { suggested: suggested!, original: original!, attempt: attempt! }
   const shortfalls = listShortfalls(goal, runs, charts)
   if (shortfalls.length > 0) return { shortfalls, runs }
   const others = goal.otherScenarios.map((scenario) => ({ scenario, faults: [] }))
-  for (const further of [...goal.furtherRuns, ...others]) {
-    const pair = {
-      suggested: await execute('suggested', further),
-      attempt: await execute('attempt', further),
-    }
-    const unmet = [...listErrors(pair), ...listCheckShortfalls([], pair)].filter(
-      (shortfall) => goal.furtherRuns.includes(further) || isFailure(shortfall, pair.attempt),
-    )
-    if (unmet.length > 0) return { shortfalls: unmet, failedIn: further, runs }
-  }
-  return { shortfalls, runs }
+  const furtherRuns = [...goal.furtherRuns, ...others]
+  const plans = furtherRuns.map((run) => judgeFurtherRun(run, goal.furtherRuns.includes(run)))
+  const held = runs.attempt.result.checks.filter((it) => it.judged && it.held).map((it) => it.name)
+  const unmet = yield* mapSteps(
+    planInOrder(plans, (found) => found.length > 0),
+    (step) => ({ ...step, held }),
+  )
+  if (!unmet.at(-1)?.length) return { shortfalls, runs }
+  return { shortfalls: unmet.at(-1)!, failedIn: furtherRuns[unmet.length - 1]!, runs }
 }

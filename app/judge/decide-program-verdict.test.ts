@@ -1,12 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { ProgramResult } from '../../../model/protocol/program-types.ts'
-import type { CheckResult } from '../../../model/protocol/run-types.ts'
-import type { Fault } from '../../../model/sdk/orrery.d.ts'
-import {
-  decideProgramVerdict,
-  type ProgramRunFacts,
-  type TrialFacts,
-} from './decide-program-verdict.ts'
+import type { ProgramResult } from '../model/protocol/program-types.ts'
+import type { CheckResult } from '../model/protocol/run-types.ts'
+import type { Fault } from '../model/sdk/orrery.d.ts'
+import type { ProgramRunFacts, TrialFacts } from './decide-program-verdict.ts'
+import { decideProgramVerdict } from './decide-program-verdict.ts'
 
 const kinds = {
   published: 'eventually',
@@ -31,7 +28,7 @@ const tally = (failed: number) => ({
   crashes: 0,
   hasFaults: false,
 })
-const clean = { checks: listChecks(), idleFaults: [], error: null, virtualMs: 6_000 }
+const clean = { checks: listChecks(), idleFaults: [], uncaught: [], error: null, virtualMs: 6_000 }
 const crash: Fault = {
   kind: 'crash',
   target: 'order',

@@ -1,31 +1,42 @@
-/** Judges each trial of a model separately, so that one broken promise does not hide the others. */
-import type { Challenge, DesignFiles } from '../challenge/challenge-library.ts'
-import type { DesignRun } from '../challenge/design-run.ts'
-import { executeInOrder } from '../challenge/execute-in-order.ts'
-import { type JudgingHost, judgeDesign } from '../challenge/judge-design.ts'
-import type { BoardDesign } from '../diagnosis/board-design.ts'
-import type { SystemModel } from '../vocabulary/model-types.ts'
-import { planTest } from './compile-model.ts'
-import { createExplainer, findBreach, findGap, type Outcome } from './judge-promise.ts'
-import { listGaps } from './list-gaps.ts'
-import type { ModelPromise } from './model-promises.ts'
-import type { ModelTrial } from './plan-trials.ts'
-import type { ModelTestResult, TestedPromise } from './test-types.ts'
+/**
+ * The plan of an own design: it judges each trial separately, so that one broken promise does not
+ * hide the others.
+ */
 
-export interface ModelTestRequest {
-  readonly challenge: Challenge
-  readonly model: SystemModel
-  readonly files: DesignFiles
-  /** Absent if the learner has continued in code. */
-  readonly drawn?: BoardDesign | undefined
-  /** Restricts the test to some trials. */
-  readonly trials?: readonly string[]
-}
+import type { DesignRun } from '../design/challenge/design-run.ts'
+import { planTest } from '../design/model/compile-model.ts'
+import {
+  createExplainer,
+  findBreach,
+  findGap,
+  type Outcome,
+} from '../design/model/judge-promise.ts'
+import { listGaps } from '../design/model/list-gaps.ts'
+import type { ModelPromise } from '../design/model/model-promises.ts'
+import type { ModelTrial } from '../design/model/plan-trials.ts'
+import type {
+  ModelTestRequest,
+  ModelTestResult,
+  TestedPromise,
+} from '../design/model/test-types.ts'
+import type { RunSpec } from '../model/protocol/run-types.ts'
+import type { PlanStep } from './plan.ts'
+import { mapSteps, planInOrder } from './plan.ts'
+import type { DesignPlan, JudgingHost } from './plan-design.ts'
+import { executeDesignPlan, planDesign } from './plan-design.ts'
 
 export async function testModel(
   request: ModelTestRequest,
   host: JudgingHost,
 ): Promise<ModelTestResult> {
+  const { result, decisive } = await executeDesignPlan(planOwnDesign(request), host)
+  if (decisive) host.onDecisiveRun?.(decisive)
+  return result
+}
+
+function* planOwnDesign(
+  request: ModelTestRequest,
+): DesignPlan<{ result: ModelTestResult; decisive: DesignRun | undefined }> {
   const { model, drawn } = request
   const { plan, promises, trials, untested } = planTest(model)
   const selected = trials.filter(({ id, isNeeded }) => {
@@ -33,13 +44,9 @@ export async function testModel(
     const isOff = id !== 'normal' && untested.has(id)
     return !isOff && (!drawn || !isNeeded || isNeeded(drawn.board))
   })
-  let done = 0
-  const tasks = selected.map((item) => () => {
-    host.onProgress?.({ done, total: selected.length, title: item.trial.title })
-    return { done: judgeTrial(request, item, host).finally(() => done++), stop() {} }
-  })
   const hasError = ({ verdict }: Outcome) => verdict.error !== undefined
-  const outcomes = await executeInOrder(tasks, host.processes ?? 1, hasError)
+  const plans = selected.map((item) => planTrial(request, item))
+  const outcomes = yield* planInOrder(plans, hasError)
   const error = outcomes.find(hasError)?.verdict.error
   const explain = createExplainer(plan, promises, drawn)
   const results = promises.map((promise): TestedPromise => {
@@ -54,9 +61,8 @@ export async function testModel(
   const normal = outcomes.find(({ id }) => id === 'normal')?.run
   const first = results.find(({ breach }) => breach)?.breach?.trial
   const decisive = outcomes.find(({ id }) => id === first)?.run ?? normal
-  if (decisive) host.onDecisiveRun?.(decisive)
   const warnings = outcomes.flatMap(({ verdict }) => verdict.warnings ?? [])
-  return {
+  const result = {
     passed: !error && first === undefined,
     promises: results,
     gaps: listGaps(model, plan),
@@ -67,34 +73,19 @@ export async function testModel(
     runs: outcomes.reduce((sum, { verdict }) => sum + verdict.runs, 0),
     ...(error && { error }),
   }
+  return { result, decisive }
 }
 
-async function judgeTrial(
-  { challenge, files }: ModelTestRequest,
-  item: ModelTrial,
-  host: JudgingHost,
-): Promise<Outcome> {
+function* planTrial({ challenge, files }: ModelTestRequest, item: ModelTrial): DesignPlan<Outcome> {
   const { spec } = challenge
   // With one trial in the stage, the judge reports that trial's run even if it passes.
   const stages = [{ ...spec.stages[0]!, trials: [item.id] }]
   const subject = { challenge: { ...challenge, spec: { ...spec, stages } }, files, stage: 1 }
-  let run: DesignRun | undefined
-  let requests = 0
-  const verdict = await judgeDesign(
-    { ...subject, practice: { trials: [item.id], seed: 1 }, omitsRaceRuns: true },
-    {
-      async run(...parameters) {
-        const report = await host.run(...parameters)
-        requests += report.result.metrics['users.measuredRequests']?.count ?? 0
-        return report
-      },
-      onDecisiveRun(decisive) {
-        run = decisive
-      },
-    },
-  )
+  const request = { ...subject, practice: { trials: [item.id], seed: 1 }, omitsRaceRuns: true }
+  const addTitle = (step: PlanStep<RunSpec>) => ({ ...step, title: item.trial.title })
+  const { verdict, decisive, requests } = yield* mapSteps(planDesign(request, true), addTitle)
   const isKept = !verdict.passed || item.id === 'normal'
-  return { ...item, verdict, requests, run: isKept ? run : undefined }
+  return { ...item, verdict, requests, run: isKept ? decisive : undefined }
 }
 
 function countProbes({ id }: ModelPromise, outcomes: readonly Outcome[]): number {
