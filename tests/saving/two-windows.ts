@@ -12,7 +12,7 @@ import { adoptDataFolder } from '../support/adopt-data-folder.ts'
 import { createSuiteFolder, createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
 const root = createSuiteFolder('orrery-saving-')
-const patternsFolder = path.join(root, 'patterns')
+export const patternsFolder = path.join(root, 'patterns')
 const resources = [
   ...['blocks', 'effects.d.ts', 'judge', 'own', 'platform.md', 'url-shortener'].map(
     (name) => `challenges/${name}`,
@@ -40,13 +40,6 @@ beforeAll(() => {
   vi.stubGlobal('document', { addEventListener: () => {} })
   vi.stubGlobal('sessionStorage', { getItem: () => null, removeItem: () => {} })
 })
-
-function openBackend(dataFolder: string): OrreryBackend {
-  const fork = createFakeLabProcess
-  const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
-  onTestFinished(() => app.close())
-  return app
-}
 
 export interface TestConnection {
   readonly client: ApiClient
@@ -95,29 +88,26 @@ export interface TestApp {
   readonly dataFolder: string
   readonly conflicts: readonly FileSaveConflictEvent[]
   connect(createClient?: typeof createApiClient): TestConnection
-  /** Starts another backend with the files that would remain if the process were killed now. */
-  openAfterKill(): ApiClient
 }
 
 /** Unless `isOwn`, the code in `files` needs approval. */
-export function startApp(files: Readonly<Record<string, string>> = {}, isOwn = true): TestApp {
+export function createDataFolder(
+  files: Readonly<Record<string, string>> = {},
+  isOwn = true,
+): string {
   const dataFolder = createTestFolder('orrery-saving-data-')
   writeFiles(dataFolder, files)
   if (isOwn) adoptDataFolder(dataFolder)
-  const app = openBackend(dataFolder)
+  return dataFolder
+}
+
+export function openApp(dataFolder: string): TestApp {
+  const fork = createFakeLabProcess
+  const app = startBackend({ version: '0.0.0', host: 'node', dataFolder, patternsFolder, fork })
+  onTestFinished(() => app.close())
   const conflicts: FileSaveConflictEvent[] = []
   connect(app).client.on('fileConflict', (conflict) => conflicts.push(conflict))
-  return {
-    dataFolder,
-    conflicts,
-    connect: (createClient) => connect(app, createClient),
-    openAfterKill: () => {
-      const remains = createTestFolder('orrery-saving-killed-')
-      // A write in progress can rename its temporary file during the copy.
-      cpSync(dataFolder, remains, { recursive: true, filter: (name) => !name.endsWith('.writing') })
-      return connect(openBackend(remains)).client
-    },
-  }
+  return { dataFolder, conflicts, connect: (createClient) => connect(app, createClient) }
 }
 
 /** The window's modules hold its state, so each window needs its own copy of them. */

@@ -5,7 +5,13 @@ import { expect, test, vi } from 'vitest'
 import { findPredictionQuestions } from '../../app/content/lesson/find-lesson-links.ts'
 import { parseMarkdownBlocks } from '../../app/content/lesson/parse-markdown-blocks.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
-import { loadWindowModules, openWindow, startApp, type TestApp } from './two-windows.ts'
+import {
+  createDataFolder,
+  loadWindowModules,
+  openApp,
+  openWindow,
+  type TestApp,
+} from './two-windows.ts'
 
 const downloadFile = vi.hoisted(() => vi.fn())
 vi.mock('../../renderer/base/controls/download.ts', () => ({ downloadFile }))
@@ -44,13 +50,17 @@ async function startWindow(app: TestApp) {
 }
 
 async function startTwoWindows(files: Record<string, string> = {}) {
-  const app = startApp(files)
+  const app = openApp(createDataFolder(files))
   const readCopies = () => app.conflicts.map(({ copy }) => readFileSync(copy, 'utf8'))
-  return { app, readCopies, first: await startWindow(app), second: await startWindow(app) }
+  return { readCopies, first: await startWindow(app), second: await startWindow(app) }
 }
 
-test('two forms of a card make one card, which has the change of each', async () => {
-  const { first, second, readCopies } = await startTwoWindows(withCard)
+test.for([
+  ['a new card', card],
+  ['an edited card', { ...card, id: crypto.randomUUID(), releasedQuestion: card.question }],
+] as const)('two forms of %s make one card, which has the change of each', async ([, stored]) => {
+  const files = { 'cards.jsonl': `${JSON.stringify(stored)}\n` }
+  const { first, second, readCopies } = await startTwoWindows(files)
   const [saveFirst, saveSecond] = [first.editCard(), second.editCard()]
   await saveFirst({ answer: 'The relay retries.' })
   await saveSecond({ question: 'Why is it sent twice?' })
@@ -112,11 +122,11 @@ test('a window follows the plan of another window, but keeps its own layout', as
   expect(second.preferencesStore.get().sizes).toEqual({})
 })
 
-test('a typed guess survives a killed process, and a conflict keeps both guesses', async () => {
-  const { app, first, second, readCopies } = await startTwoWindows()
+test('a conflict keeps both guesses', async () => {
+  const { first, second, readCopies } = await startTwoWindows()
   second.cut()
   first.updatePreferences({ guesses: { note: 'twice as fast' } })
-  const readGuesses = async () => (await app.openAfterKill().readPreferences()).guesses
+  const readGuesses = async () => (await first.client.readPreferences()).guesses
   await expect.poll(readGuesses, { ...soon, interval: 100 }).toEqual({ note: 'twice as fast' })
   second.updatePreferences({ guesses: { note: 'slower' } })
   second.restore()
@@ -137,7 +147,7 @@ test('a window follows the answer to a prediction, and its reset', async () => {
 })
 
 test('code that was typed offline counts as saved when the connection is back', async () => {
-  const app = startApp()
+  const app = openApp(createDataFolder())
   const window = await startWindow(app)
   await window.openLab({ lab })
   window.cut()

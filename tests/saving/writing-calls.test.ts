@@ -1,10 +1,17 @@
-/** Makes each call that writes with two windows, a lost connection, and a killed process. */
+/** Makes each call that writes with two windows and with a lost connection. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { apiMethodNames } from '../../app/contract/api.ts'
 import { type WritingMethodName, writingMethods } from '../../app/contract/writing-methods.ts'
+import { grantPath } from '../../main/notebooks/granted-paths.ts'
 import { otherCalls } from './other-calls.ts'
-import { loadWindowModules, openWindow, startApp, type WindowModules } from './two-windows.ts'
+import {
+  createDataFolder,
+  loadWindowModules,
+  openApp,
+  openWindow,
+  type WindowModules,
+} from './two-windows.ts'
 import { type Word, writingCalls } from './writing-calls.ts'
 
 const names = Object.keys(writingCalls) as WritingMethodName[]
@@ -25,7 +32,7 @@ describe.each(names)('%s', (name) => {
   const { rule } = writingMethods[name]
 
   function openTwoWindows() {
-    const app = startApp(files, !needsApproval)
+    const app = openApp(createDataFolder(files, !needsApproval))
     const [first, second] = [openWindow(app, modules[0]), openWindow(app, modules[1])]
     /** Whether the second window has read the first one's change. */
     let isSeen = false
@@ -38,7 +45,7 @@ describe.each(names)('%s', (name) => {
 
   /** Returns a function that makes the call as the window's stores do. */
   async function prepareCall(window: ReturnType<typeof openTwoWindows>['first'], word: Word) {
-    const params = await prepare(window.client, word)
+    const params = await prepare(window.client, word, grantPath)
     const send = (): Promise<unknown> => window.getRpcClient()[name](params as never)
     if (rule !== 'draft') return send
     const drafts = new window.FileDraftTracker()
@@ -46,14 +53,13 @@ describe.each(names)('%s', (name) => {
     return () => drafts.flush()
   }
 
-  test('reaches the other window, survives a kill, and loses nothing in a conflict', async () => {
+  test('reaches the other window, and loses nothing in a conflict', async () => {
     const { app, first, second, isSeen } = openTwoWindows()
     const sendFirst = await prepareCall(first, 'alpha')
     const sendSecond = await prepareCall(second, 'beta')
     expect(await isStored(first.client, 'alpha')).toBe(false)
 
     await sendFirst()
-    expect(await isStored(app.openAfterKill(), 'alpha'), 'after a kill').toBe(true)
     await expect.poll(isSeen, soon).toBe(true)
 
     await sendSecond()

@@ -1,16 +1,18 @@
-/** Describes how to make and observe each call that writes. `writing-calls.test.ts` runs them. */
+/** Describes how to make and observe each call that writes. The tests in this folder run them. */
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import type { WorkKind, WritingMethodName } from '../../app/contract/writing-methods.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { createRecord } from '../../app/progress/interview/interview-progress.ts'
-import { grantPath } from '../../main/notebooks/granted-paths.ts'
 import { testLabFiles } from '../fixtures/test-backend.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
 /** The first window writes `alpha`, and the second writes `beta`. */
 export type Word = 'alpha' | 'beta'
+
+/** Returns the token that the backend's process issues when the user chooses a folder. */
+type GrantPath = (location: string) => string | Promise<string>
 
 export interface WritingCall<M extends WritingMethodName> {
   /** The kind of work that a window watches in order to show the result. */
@@ -25,7 +27,7 @@ export interface WritingCall<M extends WritingMethodName> {
   readonly files?: Readonly<Record<string, string>>
   readonly needsApproval?: boolean
   /** Creates what the call needs, and returns its parameters. */
-  prepare(api: ApiClient, word: Word): ApiParams<M> | Promise<ApiParams<M>>
+  prepare(api: ApiClient, word: Word, grantPath: GrantPath): ApiParams<M> | Promise<ApiParams<M>>
   /** Returns whether the call with this word has taken effect. */
   isStored(api: ApiClient, word: Word): Promise<boolean>
   /** Returns the text by which a copy is recognized, if that is not the word. */
@@ -241,10 +243,10 @@ export const writingCalls: { readonly [M in WritingMethodName]: WritingCall<M> }
   createStarterFolder: {
     kind: 'results',
     keeps: 'both',
-    prepare: (_, word) => ({
+    prepare: async (_, word, grantPath) => ({
       ...getExercise(word),
       language: 'python',
-      grant: grantPath(createTestFolder('orrery-saving-starter-')),
+      grant: await grantPath(createTestFolder('orrery-saving-starter-')),
     }),
     isStored: async (api, word) =>
       (await api.readStarterStatus({ ...getExercise(word), language: 'python' })).isCreated,
