@@ -9,8 +9,9 @@
  * 2. Reword the item and give it that ID. To use a better ID, also change the `id` of its entry in
  *    the table. Do not edit `text`. If you reword an option of a prediction, add `"options": {
  *    "<released text>": "<new text>" }` to its entry, so that saved answers still match it.
- * 3. If you remove an item, add `"retired": "<reason>"` to its entry. If you merge items, give
- *    their entries the same `id`.
+ * 3. If you remove an item, add `"retired": "<reason>"` to its entry. A prediction without `text`
+ *    also needs `"question": "<last wording>"`. If you merge items, give their entries the same
+ *    `id`.
  * 4. Run the command again. It lists every item that is still missing, and so does
  *    `tests/repository/released-ids.test.ts`.
  */

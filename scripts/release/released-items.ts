@@ -55,7 +55,12 @@ function findItemProblem(
   if (retired !== undefined) {
     if (typeof retired !== 'string' || retired.trim() === '') return '"retired" must give a reason.'
     const isInUse = sameText !== undefined || items.some((item) => item.id === id)
-    return isInUse ? 'It is retired, but the lab still uses its ID or its text.' : null
+    if (isInUse) return 'It is retired, but the lab still uses its ID or its text.'
+    const hasWording = table[kind].some(
+      (entry) => entry.id === id && (entry.question ?? entry.text),
+    )
+    if (kind !== 'predictions' || hasWording) return null
+    return 'Add its last wording as "question", which Earlier work shows with a saved answer.'
   }
   const current = findReleasedItem(items, table[kind], released)
   if (current === undefined) {
@@ -88,7 +93,7 @@ export function findReleasedIdProblems(table: ReleasedIdTable, current: LabItems
   if ('checksum' in table ? table.checksum === computeChecksum(table) : isEmpty) return problems
   return [
     ...problems,
-    'The released text in the table has changed. Edit only "id", "options", and "retired".',
+    'The released text in the table has changed. Do not edit "text", or add or remove entries.',
   ]
 }
 

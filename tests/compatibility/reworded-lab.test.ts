@@ -183,6 +183,13 @@ test('rewording an item without its ID, or editing the released text, is reporte
   expect(findProblems({}, { predictions })[0]).toContain('It has no option')
   expect(findProblems(retired, forgotten)).toEqual([])
   expect(findProblems(retired, {})).toEqual([expect.stringContaining('still uses')])
+  const removePredictions = (added: object) =>
+    findProblems(
+      { predictions: retryIds.predictions.map((it) => ({ ...it, retired: 'Wrong.', ...added })) },
+      { predictions: [] },
+    )
+  expect(removePredictions({})).toEqual([expect.stringContaining('last wording as "question"')])
+  expect(removePredictions({ question: 'Why?' })).toEqual([])
   expect(findProblems({ cards: others }, forgotten)).toEqual([
     expect.stringContaining('has changed'),
   ])

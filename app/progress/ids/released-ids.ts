@@ -25,6 +25,8 @@ export interface ReleasedItem {
   readonly options?: Readonly<Record<string, string>>
   /** The reason why the item was removed from the lab. */
   readonly retired?: string | undefined
+  /** The last wording of a retired prediction. Unlike `text`, it is never the key of an answer. */
+  readonly question?: string
 }
 
 export type ReleasedIdTable = Readonly<Record<LabItemKind, readonly ReleasedItem[]>>

@@ -60,7 +60,10 @@ export class SavedAnswerResolver {
   /** Returns the choices for predictions that the lesson lacks, by their text if it is known. */
   selectUnused(stored: AnswersByKey): AnswersByKey {
     const findText = (key: string): string =>
-      this.#table.findLast(({ id, text }) => `{#${id}}` === key && text)?.text ?? key
+      this.#table
+        .filter(({ id }) => `{#${id}}` === key)
+        .map(({ question, text }) => question ?? text)
+        .findLast((text) => text !== undefined) ?? key
     const unused = Object.entries(stored).filter(([key, { said }]) => said && !this.#find(key))
     return Object.fromEntries(unused.map(([key, answer]) => [findText(key), answer]))
   }
