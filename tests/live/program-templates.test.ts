@@ -29,6 +29,7 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
     [{ headers: { a: '旦' } }, /"headers" in settings.json must be .* ASCII/],
     [{ signedText: '{payload}' }, /"signedText" .* placeholder \{payload\}/],
     [{ payload: ['{id}', 'v{verison}'] }, /"payload" .* placeholder \{verison\}/],
+    [{ payload: ['{id}', 'see {constructor}'] }, /"payload" .* placeholder \{constructor\}/],
     [{ payload: ['{id}', '{signature}'] }, /"payload" .* placeholder \{signature\}/],
     [{ payload: ['{id}', '{accountId}'] }, /"payload" .* placeholder \{accountId\}/],
     [{ payload: ['{id}', 'for {event_id}'] }, /placeholder \{event_id\}.*write \\u007bevent_id\}/],
