@@ -1,5 +1,5 @@
-/** librdkafka and the Java client observe the same in a live lab as on Apache Kafka. */
-import { exec } from 'node:child_process'
+/** Other clients than kafkajs use a live lab, and observe the same as on Apache Kafka. */
+import { exec, execFile } from 'node:child_process'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -31,8 +31,7 @@ const clients = {
     refusals: [
       'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
       'TOPIC_DELETION_DISABLED',
-      ...Array(3).fill('POLICY_VIOLATION'),
-      '_UNSUPPORTED_FEATURE',
+      ...Array(4).fill('POLICY_VIOLATION'),
     ],
   },
   java: {
@@ -51,7 +50,10 @@ const clients = {
     refusals: [
       'TransactionalIdAuthorizationException',
       'TopicDeletionDisabledException',
-      ...Array(4).fill('PolicyViolationException'),
+      ...Array(9).fill('PolicyViolationException'),
+      // For a reassignment, the client ignores an error that applies to the whole request.
+      'UnknownServerException',
+      ...Array(6).fill('PolicyViolationException'),
       'UnsupportedVersionException',
     ],
   },
@@ -78,7 +80,9 @@ describe.for(['python', 'java'] as const)(
       expect(await observe(lab.kafka)).toEqual(expected)
       expect(await observe(lab.kafka, 'missing')).toEqual(refusals)
       await lab.waitFor(/Kafka transactions are not available/)
-      await lab.waitFor(/The Kafka API DeleteTopics is not available/)
+      for (const api of ['DeleteTopics', 'DescribeUserScramCredentials'])
+        await lab.waitFor(new RegExp(`The Kafka API ${api} is not available`))
+      if (language === 'java') await lab.waitFor(/Set group.protocol to classic/)
       await lab.stop()
     })
 
@@ -88,3 +92,15 @@ describe.for(['python', 'java'] as const)(
     })
   },
 )
+
+test('kafka-go writes to a live lab and reads from it', {
+  tags: ['slow'],
+  timeout: 600_000,
+  skip: !hasToolchain('go'),
+}, async () => {
+  const folder = buildProject('go', path.join(import.meta.dirname, 'clients', 'go'))
+  const lab = await serveLab('stream-windows')
+  const { stdout } = await promisify(execFile)(path.join(folder, 'program'), [lab.kafka])
+  expect(stdout).toBe('one\none\n')
+  await lab.stop()
+})

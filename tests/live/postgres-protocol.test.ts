@@ -1,10 +1,12 @@
 /** A live lab answers the messages of the extended query protocol as a real server does. */
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createConnection } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { liveLimits } from '../../app/model/protocol/live-types.ts'
+import { pgExtensionBundles } from '../../app/simulation/postgres/sql/supported-extensions.ts'
 import { encodeInteger, encodeMessage } from '../../workers/live/postgres-messages.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { withRealPostgres } from '../libraries/real-postgres.ts'
@@ -291,6 +293,44 @@ describe('a live lab', { timeout: 120_000 }, () => {
       const { processID } = client as unknown as { processID: number }
       expect(rows).toEqual([{ id: processID, datname: name, catalog_name: name }])
     }
+  })
+
+  // The services of the second lab share their database.
+  test.for([
+    ['transactional-outbox', 'order'],
+    ['acid-transactions', 'bank'],
+  ] as const)('lets a client of %s create every extension', async ([id, database]) => {
+    const lab = await serveLab(id)
+    const client = await connect({ connectionString: lab.postgres[database] })
+    for (const name of pgExtensionBundles.keys()) await client.query(`create extension "${name}"`)
+    const { rows } = await client.query("select uuid_nil(), 'A'::citext = 'a' as equal")
+    expect(rows).toEqual([{ uuid_nil: '00000000-0000-0000-0000-000000000000', equal: true }])
+    await lab.stop()
+  })
+
+  test('accepts a script of 1 MB, and refuses a much larger one', async () => {
+    const lab = await serveLab('transactional-outbox')
+    const client = await connect({ connectionString: lab.postgres.order })
+    const inserts = Array.from(
+      { length: 1_000 },
+      (_, id) => `insert into "notes" values (${id}, '${randomBytes(512).toString('hex')}');\n`,
+    )
+    await client.query(`create table notes (id int, body text);\n${inserts.join('')}`)
+    expect((await client.query('select from notes')).rowCount).toBe(1_000)
+    await expect(client.query(`select '${'x'.repeat(3 << 20)}'`)).rejects.toThrow('accepts 1 MB')
+    await lab.waitFor(/accepts 1 MB/)
+    await lab.stop()
+  })
+
+  test('accepts a binary parameter of 1 MB', async () => {
+    const lab = await serveLab('transactional-outbox')
+    const client = await connect({ connectionString: lab.postgres.order })
+    const content = randomBytes(1 << 20)
+    await client.query('create table files (content bytea)')
+    await client.query('insert into files values ($1)', [content])
+    const { rows } = await client.query('select content from files')
+    expect(content.equals(rows[0].content)).toBe(true)
+    await lab.stop()
   })
 
   test('serves node-postgres', async () => {

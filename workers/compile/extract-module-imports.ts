@@ -5,6 +5,7 @@ import type {
   ImportDeclaration,
   Program,
 } from 'acorn'
+import { findClosestName } from '../../app/model/lab/name-suggestions.ts'
 import {
   findBuiltinModule,
   serviceLinkedGlobals,
@@ -23,7 +24,7 @@ import { findTypeofOperands } from './check-identifiers.ts'
 import { commonJsNames, listRequires } from './extract-requires.ts'
 import { getModuleExportName, isEmptyImport } from './rewrite-imports-and-exports.ts'
 import type { ScopeAnalysis } from './scopes.ts'
-import { packageListIntroduction, type SourceFile } from './source-file.ts'
+import type { SourceFile } from './source-file.ts'
 import { findModuleAdvice } from './unavailable-globals.ts'
 
 export interface FileLinks {
@@ -50,7 +51,17 @@ function isImportable(specifier: string): boolean {
 }
 
 const ownProcessAdvice =
-  'To keep it, run this service as your own process with `orrery run --service NAME=COMMAND`'
+  'To keep the import, run this service as your own process with `orrery run --service NAME=COMMAND`'
+
+/** Finds the package that a name such as `pg-cursor` extends, or that it misspells. */
+function suggestPackage(specifier: string): string {
+  const words = specifier.split(/[@/-]/)
+  const closest =
+    packageNames.find((name) => words.includes(name)) ?? findClosestName(specifier, packageNames)
+  return closest === undefined
+    ? 'The manual page "Modules and libraries" lists the bundled libraries'
+    : `The closest bundled library is '${closest}'`
+}
 
 function describeUnavailableModule(specifier: string): string {
   const start = `the module '${specifier}' is not available`
@@ -58,9 +69,8 @@ function describeUnavailableModule(specifier: string): string {
   if (parent !== undefined) {
     return `${start}. This package provides: ${listPackageSpecifiers(parent).join(', ')}`
   }
-  const advice = findModuleAdvice(specifier)
-  const available = `${packageListIntroduction} ${packageNames.join(', ')}`
-  return [start, advice ?? [], ownProcessAdvice, available].flat().join('. ')
+  const advice = findModuleAdvice(specifier) ?? suggestPackage(specifier)
+  return [start, advice, ownProcessAdvice].join('. ')
 }
 
 /**

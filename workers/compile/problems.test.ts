@@ -190,10 +190,22 @@ test.each([...unavailableModuleAdvice])(
       const { code, message } = problem(compileService('order.ts', `import x from '${from}'`))
       expect(code).toBe('import')
       expect(message).toContain(advice)
-      expect(message).toContain("A service can import 'orrery', its own modules, and these")
+      expect(message).toContain('--service NAME=COMMAND')
     }
   },
 )
+
+test.each([
+  ['sequelize', "Use 'kysely' or 'drizzle-orm'"],
+  ['pg-listen', "of a client from 'pg'"],
+  ['pg-cursor', "The closest bundled library is 'pg'"],
+  ['connect-redis', "The closest bundled library is 'redis'"],
+  ['expresss', "The closest bundled library is 'express'"],
+])('names only the closest library for %s', (name, advice) => {
+  const { message } = problem(compileService('order.ts', `import x from '${name}'`))
+  expect(message).toContain(advice)
+  expect(message).not.toContain('opossum')
+})
 
 test.each([...serviceOnlyGlobalAdvice, ...serviceOnlyMemberAdvice])(
   'rejects %s in lab files but allows it in services',

@@ -113,21 +113,10 @@ export function createCompileProblem(
   return { code, message: `${file}, line ${line}: ${reason}.`, file, line }
 }
 
-/** Follows the advice for an unavailable package. A list of errors has it only once. */
-export const packageListIntroduction =
-  "A service can import 'orrery', its own modules, and these packages:"
-
 /** Combines compile errors into one problem, which has the location of the first. */
 export function combineProblems(problems: readonly RunProblem[]): RunProblem | null {
   const all = problems.flatMap((problem) => problem.parts ?? problem)
-  const getAdvice = ({ message }: RunProblem): string =>
-    message.split(` ${packageListIntroduction}`)[0]!
-  const withList = all.findLast((part) => part.message !== getAdvice(part))
-  const byAdvice = new Map(
-    all.map((part) => [getAdvice(part), { ...part, message: getAdvice(part) }]),
-  )
-  if (withList !== undefined) byAdvice.set(getAdvice(withList), withList)
-  const parts = [...byAdvice.values()]
+  const parts = [...new Map(all.map((part) => [part.message, part])).values()]
   if (parts.length <= 1) return parts[0] ?? null
   return { ...parts[0]!, message: parts.map(({ message }) => message).join('\n'), parts }
 }

@@ -115,10 +115,14 @@ export const unavailableModuleAdvice = createAdviceTable([
     "Use 'pg', or `db` from 'orrery'",
   ],
   [
-    '@prisma/client knex typeorm sequelize objection @mikro-orm/* mongodb mongoose',
+    'prisma @prisma/* knex typeorm sequelize sequelize-* objection @mikro-orm/* mongodb mongoose',
     "Use 'kysely' or 'drizzle-orm'",
   ],
-  ['ioredis @redis/* memcached keyv cache-manager', "Use 'redis' with a cache component"],
+  ['pg-listen', "Use `LISTEN` and the event `notification` of a client from 'pg'"],
+  [
+    'ioredis iovalkey @valkey/* @redis/* memcached keyv cache-manager',
+    "Use 'redis' with a cache component",
+  ],
   ['redlock redis-semaphore', "Use `set` with the options `NX` and `PX` from 'redis'"],
   ['node-cache quick-lru', "Use 'lru-cache'"],
   ['@aws-sdk/client-s3 @google-cloud/storage minio', "Use 'orrery/storage'"],

@@ -1,6 +1,6 @@
 /** Enforces the limits on the size, the rate, and the number of the inputs of one live run. */
 import { userInputLimits } from '../../app/model/protocol/input-limits.ts'
-import { liveLimits } from '../../app/model/protocol/live-types.ts'
+import { liveLimits, type UntimedInput } from '../../app/model/protocol/live-types.ts'
 
 export interface Refusal {
   /** The status that an HTTP client gets. */
@@ -8,11 +8,18 @@ export interface Refusal {
   readonly message: string
 }
 
-const { inputs, totalCharacters, inputsAtOnce, inputsPerSecond } = liveLimits
+const { inputs, totalCharacters, sqlCharacters, inputsAtOnce, inputsPerSecond } = liveLimits
+/** The lab process adds the time to an input. */
+const timeCharacters = 20
 
 export const sizeRefusal: Refusal = {
   status: 413,
   message: `An input of a live run can have at most ${userInputLimits.characters} characters as JSON. Send a smaller one.`,
+}
+export const sqlSizeRefusal: Refusal = {
+  status: 413,
+  message:
+    'A SQL script, or a statement with its parameters, is too large. A live run accepts 1 MB at a time. Send it in parts.',
 }
 const rateRefusal: Refusal = {
   status: 429,
@@ -21,6 +28,14 @@ const rateRefusal: Refusal = {
 export const totalRefusal: Refusal = {
   status: 503,
   message: `The live run ended because it can record only ${inputs} inputs with ${totalCharacters} characters in all.`,
+}
+
+function findSizeRefusal(input: UntimedInput, characters: number): Refusal | null {
+  // Kafka's own limit on the size of a batch applies instead.
+  if ('kafkaRequest' in input) return null
+  if (input.kind === 'data' && input.sql !== undefined)
+    return characters > sqlCharacters ? sqlSizeRefusal : null
+  return characters > userInputLimits.characters ? sizeRefusal : null
 }
 
 export class InputBudget {
@@ -35,8 +50,10 @@ export class InputBudget {
   }
 
   /** Returns null if the input is accepted. */
-  admit(characters: number, maxCharacters: number = userInputLimits.characters): Refusal | null {
-    if (characters > maxCharacters) return sizeRefusal
+  admit(input: UntimedInput): Refusal | null {
+    const characters = JSON.stringify(input).length + timeCharacters
+    const refusal = findSizeRefusal(input, characters)
+    if (refusal !== null) return refusal
     const nowMs = performance.now()
     this.#allowance = Math.min(
       inputsAtOnce,

@@ -15,8 +15,6 @@ import type { ConnectionData } from '../../app/simulation/session/live/outside-c
 import type { CredentialLog } from './credential-log.ts'
 import { InputBudget, type Refusal, totalRefusal } from './input-budget.ts'
 
-/** The lab process adds the time to an input. */
-const timeCharacters = 20
 const tooManyConnectionsCode = '53300'
 export const connectionRefusal = `A connection was refused, because a live run accepts ${liveLimits.connections} at a time. Close some of them.`
 
@@ -88,10 +86,7 @@ export class InputGate {
     output?: Writable,
   ): Refusal | null {
     const input = this.credentials.admit(received)
-    const json = JSON.stringify(input)
-    // Kafka's own limit on the size of a batch applies instead of that on an input.
-    const maxCharacters = 'kafkaRequest' in input ? Number.POSITIVE_INFINITY : undefined
-    const refusal = this.#budget.admit(json.length + timeCharacters, maxCharacters)
+    const refusal = this.#budget.admit(input)
     if (refusal === totalRefusal) this.#ports.stop(refusal.message)
     if (refusal !== null) return refusal
     // A notice would end the run of a program, so its report names the replacements instead.

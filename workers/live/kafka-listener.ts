@@ -8,7 +8,7 @@ import {
 } from '../../app/simulation/engine/kafka/kafka-frames.ts'
 import type { InputGate } from './input-gate.ts'
 import { isSupportedVersion, KafkaLogin, listApiVersions, loginRefusal } from './kafka-handshake.ts'
-import { refusedApis } from './kafka-refused-apis.ts'
+import { type RefusedApi, refusedApis } from './kafka-refused-apis.ts'
 import { KafkaSession } from './kafka-session.ts'
 import { maxPendingBytes, readFrames } from './read-frames.ts'
 
@@ -44,13 +44,20 @@ function serveKafka(socket: Socket, gate: InputGate, onOutage: () => void): void
   function execute(session: KafkaSession, header: RequestHeader, frame: Buffer): Promise<void> {
     if (header.key === kafkaApis.apiVersions.key)
       return session.enqueue(() => listApiVersions(header))
+    const refusedApi = refusedApis.find(({ key }) => key === header.key)
+    if (refusedApi !== undefined) return refuseApi(session, refusedApi, frame)
     if (!isSupportedVersion(header))
       throw new Error(`Orrery lacks version ${header.version} of the API with key ${header.key}.`)
-    const refusedApi = refusedApis.find(({ key }) => key === header.key)
-    if (refusedApi === undefined) return session.execute(decodeKafkaCall(frame))
-    const response = refusedApi.refuse(frame)
-    gate.notify(`The Kafka API ${refusedApi.name} is not available in Orrery. Remove its call.`)
-    return session.enqueue(() => response)
+    return session.execute(decodeKafkaCall(frame))
+  }
+
+  function refuseApi(session: KafkaSession, api: RefusedApi, frame: Buffer): Promise<void> {
+    const { name, version, advice = 'Remove its call.' } = api
+    gate.notify(`The Kafka API ${name} is not available in Orrery. ${advice}`)
+    const response = decodeRequestHeader(frame).version === version && api.refuse?.(frame)
+    if (response) return session.enqueue(() => response)
+    socket.end()
+    return Promise.resolve()
   }
 
   /** Stops reading while too many requests wait, as they do in a paused run. */

@@ -1,6 +1,7 @@
 /**
- * The common requests of admin clients that the broker cannot execute. The listener offers them,
- * because a client would otherwise fail without sending anything, and the user would get no notice.
+ * The requests that the broker cannot execute. The listener offers them, because a client would
+ * otherwise fail without sending anything, and the user would get no notice. It does not offer an
+ * API such as DescribeCluster, without which clients use an older one that the broker has.
  */
 import { KafkaErrorCode, throttleMs } from '../../app/simulation/engine/kafka/kafka-apis.ts'
 import {
@@ -11,6 +12,8 @@ import {
 import {
   array,
   constant,
+  convert,
+  defineNullableBytes,
   int8,
   int16,
   int32,
@@ -24,9 +27,13 @@ export interface RefusedApi {
   readonly name: string
   readonly key: number
   readonly version: number
-  /** Returns the response to a request. */
-  refuse(frame: Uint8Array): Uint8Array
+  /** Says what to change, if removing a call is not enough. */
+  readonly advice?: string
+  /** Returns the response to a request. Without it, the listener closes the connection. */
+  refuse?(frame: Uint8Array): Uint8Array
 }
+
+export const transactionAdvice = 'Remove transactional.id, and make the consumers idempotent.'
 
 /** Each request begins with a list of resources, and its response has a result for each. */
 const refuseEach =
@@ -37,13 +44,70 @@ const refuseEach =
     return encodeResponseBody(type, decodeRequestHeader(frame), { results })
   }
 
+/** The response has one error for the whole request, and is always the same. */
+const refuseAll =
+  (fields: Record<string, WireType<undefined>>) =>
+  (frame: Uint8Array): Uint8Array =>
+    encodeResponseBody(struct(fields), decodeRequestHeader(frame), {})
+
 /** A client neither retries this error nor closes its connection. */
 const error = constant(int16, KafkaErrorCode.policyViolation)
-const message = constant(nullableString, 'Orrery does not support this request.')
+const messageText = 'Orrery does not support this request.'
+const message = constant(nullableString, messageText)
 const skipList = <Item>(item: WireType<Item>) => constant(array(item), [])
 const name = { name: string }
 const configResource = { type: int8, ...name }
 const configResult = { error, message, ...configResource }
+
+const emptyList = skipList(string)
+
+/** In a flexible version, a length is one more than the size, and headers and bodies have tags. */
+const compactNull = constant(int8, 0)
+const compactEmptyList = constant(int8, 1)
+const noTags = constant(int8, 0)
+const refuseFlexible = (fields: Record<string, WireType<undefined>>) =>
+  refuseAll({ headerTags: noTags, throttleMs, error, ...fields, tags: noTags })
+const compactBytes = defineNullableBytes(
+  convert(
+    int8,
+    (length) => length - 1,
+    (size) => size + 1,
+  ),
+)
+/** An error without a message crashes librdkafka. */
+const compactMessage = constant(compactBytes, Buffer.from(messageText))
+const refuseFlexibleList = refuseFlexible({ message: compactMessage, results: compactEmptyList })
+
+const accessControlEntry = struct({
+  resourceType: constant(int8, 0),
+  resourceName: constant(nullableString, null),
+  patternType: constant(int8, 0),
+  principal: constant(nullableString, null),
+  host: constant(nullableString, null),
+  operation: constant(int8, 0),
+  permission: constant(int8, 0),
+})
+
+const transactionApis = [
+  { name: 'AddPartitionsToTxn', key: 24, version: 0 },
+  { name: 'AddOffsetsToTxn', key: 25, version: 0 },
+  { name: 'EndTxn', key: 26, version: 0 },
+  { name: 'TxnOffsetCommit', key: 28, version: 0 },
+]
+
+/** Only the tools that operate a cluster use these. */
+const operatorApis = [
+  { name: 'AlterReplicaLogDirs', key: 34, version: 1 },
+  { name: 'CreateDelegationToken', key: 38, version: 1 },
+  { name: 'RenewDelegationToken', key: 39, version: 1 },
+  { name: 'ExpireDelegationToken', key: 40, version: 1 },
+  { name: 'DescribeDelegationToken', key: 41, version: 1 },
+  { name: 'AlterClientQuotas', key: 49, version: 0 },
+  { name: 'AlterUserScramCredentials', key: 51, version: 0 },
+  { name: 'DescribeQuorum', key: 55, version: 0 },
+  { name: 'DescribeProducers', key: 61, version: 0 },
+  { name: 'DescribeTransactions', key: 65, version: 0 },
+]
 
 export const refusedApis: readonly RefusedApi[] = [
   {
@@ -54,6 +118,24 @@ export const refusedApis: readonly RefusedApi[] = [
       struct(name),
       struct({ ...name, error: constant(int16, KafkaErrorCode.topicDeletionDisabled) }),
     ),
+  },
+  {
+    name: 'DescribeAcls',
+    key: 29,
+    version: 1,
+    refuse: refuseAll({ throttleMs, error, message, resources: emptyList }),
+  },
+  {
+    name: 'CreateAcls',
+    key: 30,
+    version: 1,
+    refuse: refuseEach(accessControlEntry, struct({ error, message })),
+  },
+  {
+    name: 'DeleteAcls',
+    key: 31,
+    version: 1,
+    refuse: refuseEach(accessControlEntry, struct({ error, message, matches: emptyList })),
   },
   {
     name: 'DescribeConfigs',
@@ -74,6 +156,12 @@ export const refusedApis: readonly RefusedApi[] = [
     ),
   },
   {
+    name: 'DescribeLogDirs',
+    key: 35,
+    version: 3,
+    refuse: refuseFlexible({ results: compactEmptyList }),
+  },
+  {
     name: 'CreatePartitions',
     key: 37,
     version: 0,
@@ -89,6 +177,12 @@ export const refusedApis: readonly RefusedApi[] = [
     refuse: refuseEach(struct(name), struct({ ...name, error })),
   },
   {
+    name: 'ElectLeaders',
+    key: 43,
+    version: 1,
+    refuse: refuseAll({ throttleMs, error, results: emptyList }),
+  },
+  {
     name: 'IncrementalAlterConfigs',
     key: 44,
     version: 0,
@@ -100,4 +194,43 @@ export const refusedApis: readonly RefusedApi[] = [
       struct(configResult),
     ),
   },
+  { name: 'AlterPartitionReassignments', key: 45, version: 0, refuse: refuseFlexibleList },
+  { name: 'ListPartitionReassignments', key: 46, version: 0, refuse: refuseFlexibleList },
+  {
+    name: 'OffsetDelete',
+    key: 47,
+    version: 0,
+    refuse: refuseAll({ error, throttleMs, topics: emptyList }),
+  },
+  {
+    name: 'DescribeClientQuotas',
+    key: 48,
+    version: 0,
+    refuse: refuseAll({ throttleMs, error, message, entries: emptyList }),
+  },
+  { name: 'DescribeUserScramCredentials', key: 50, version: 0, refuse: refuseFlexibleList },
+  { name: 'UpdateFeatures', key: 57, version: 0, refuse: refuseFlexibleList },
+  {
+    name: 'ListTransactions',
+    key: 66,
+    version: 0,
+    refuse: refuseFlexible({ unknownStates: compactEmptyList, transactions: compactEmptyList }),
+  },
+  {
+    name: 'ConsumerGroupHeartbeat',
+    key: 68,
+    // With version 1, franz-go could choose this protocol without being asked to.
+    version: 0,
+    advice: 'Set group.protocol to classic.',
+    refuse: refuseFlexible({
+      error: constant(int16, KafkaErrorCode.unsupportedVersion),
+      message: compactMessage,
+      memberId: compactNull,
+      memberEpoch: constant(int32, 0),
+      heartbeatIntervalMs: constant(int32, 0),
+      assignment: constant(int8, -1),
+    }),
+  },
+  ...transactionApis.map((api) => ({ ...api, advice: transactionAdvice })),
+  ...operatorApis,
 ]

@@ -21,14 +21,14 @@ import {
 import type { InputGate, WriteData } from './input-gate.ts'
 import { addChecksum, readProducedBatch } from './kafka-batches.ts'
 import { IdleRequests } from './kafka-idle-requests.ts'
+import { transactionAdvice } from './kafka-refused-apis.ts'
 
 /** Null stands for a request that has no response. */
 type Response = KafkaResponse<KafkaApiName> | null
 
 /** Kafka gives this error to a user who may not use transactions, and no client retries it. */
 const transactionError = KafkaErrorCode.transactionalIdAuthorizationFailed
-const transactionRefusal =
-  'Kafka transactions are not available in Orrery. Remove transactional.id, and make the consumers idempotent.'
+const transactionRefusal = `Kafka transactions are not available in Orrery. ${transactionAdvice}`
 
 export class KafkaSession {
   readonly #socket: Socket

@@ -1,8 +1,10 @@
 /** Serves the databases of a live run. The password and the keys for cancellation stay here. */
 import { randomInt } from 'node:crypto'
 import { createServer, type Server, type Socket } from 'node:net'
+import { liveLimits } from '../../app/model/protocol/live-types.ts'
 import { escapeLiteral } from '../../app/simulation/platform/modules/pg/escape.ts'
 import type { SqlMessage, SqlResponse } from '../../app/simulation/session/live/sql-connection.ts'
+import { sqlSizeRefusal } from './input-budget.ts'
 import type { GateConnection, InputGate } from './input-gate.ts'
 import {
   encodeAsynchronousMessage,
@@ -20,8 +22,10 @@ const encryptionRequests = [80_877_103, 80_877_104]
 const cancelRequest = 80_877_102
 const asksForPassword = encodeMessage('R', encodeInteger(3))
 const maxStartupBytes = 10_000
-/** With more unanswered requests, the socket is not read. */
+const maxMessageBytes = liveLimits.sqlCharacters
+/** With more unanswered requests or bytes, the socket is not read. */
 const maxQueuedRequests = 1_000
+const maxQueuedBytes = 8 << 20
 const cancelTimeoutMs = 3_000
 const databaseListPattern =
   /^SELECT\s+d\.datname as ("[^"]+"),\s+pg_catalog\.pg_get_userbyid\(d\.datdba\).*?\n((?:WHERE .*)?ORDER BY 1);$/s
@@ -48,6 +52,8 @@ class PostgresClient {
   readonly #socket: Socket
   readonly #state: ListenerState
   readonly #requests: PostgresRequest[] = []
+  /** The size of the requests that have arrived since the session last waited for one. */
+  #queuedBytes = 0
   #startup: StartupParameters | undefined
   #connection: GateConnection | undefined
   #onRequest: (() => void) | undefined
@@ -68,14 +74,18 @@ class PostgresClient {
     const at = this.#startup === undefined ? 0 : 1
     if (bytes.length < at + 4) return 0
     const end = at + Math.max(4, bytes.readUInt32BE(at))
-    if (at === 0 && end > maxStartupBytes)
+    if (this.#connection === undefined && end > maxStartupBytes)
       throw new Error('this port accepts only PostgreSQL clients')
+    if (end > maxMessageBytes) {
+      this.#state.gate.notify(sqlSizeRefusal.message)
+      throw new Error(sqlSizeRefusal.message)
+    }
     if (bytes.length < end) return 0
     const body = bytes.subarray(at + 4, end)
     const type = bytes.toString('latin1', 0, 1)
     if (this.#startup === undefined) this.#start(body)
     else if (this.#connection === undefined) this.#logIn(this.#startup, type, body)
-    else this.#enqueue(parsePostgresRequest(type, body))
+    else this.#enqueue(parsePostgresRequest(type, body), end)
     return end
   }
 
@@ -156,14 +166,18 @@ class PostgresClient {
     }
   }
 
-  #enqueue(request: PostgresRequest | null): void {
+  #enqueue(request: PostgresRequest | null, sizeBytes: number): void {
     if (request === null) return
-    if (this.#requests.push(request) > maxQueuedRequests) this.#socket.pause()
+    this.#requests.push(request)
+    this.#queuedBytes += sizeBytes
+    if (this.#requests.length > maxQueuedRequests || this.#queuedBytes > maxQueuedBytes)
+      this.#socket.pause()
     this.#onRequest?.()
   }
 
   async #peek(index: number): Promise<PostgresRequest> {
     while (this.#requests.length <= index) {
+      this.#queuedBytes = 0
       this.#socket.resume()
       await new Promise<void>((resolve) => {
         this.#onRequest = resolve
@@ -225,6 +239,7 @@ export function createPostgresListener(gate: InputGate, databases: readonly stri
       socket,
       (bytes) => client.readFrame(bytes),
       (reason) => client.fail('08P01', reason),
+      maxMessageBytes,
     )
   })
 }

@@ -28,6 +28,7 @@ import { createSimulationRealm, type SimulationRealm } from './create-sandbox-re
 import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
 import { omitDatedMigrations } from './live/dated-migrations.ts'
+import { addInputExtensions } from './live/input-extensions.ts'
 import { locateMigrationError } from './locate-migration-error.ts'
 import type { SimulationThreadData } from './messages.ts'
 import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
@@ -144,7 +145,8 @@ export class SimulationRunner {
       onActivity: loading,
       exposesTransactionIds,
     }
-    const databases = await this.pool.prepare(this.realm.api, plans, migrating, spec.lab.id)
+    const extended = plans.map((plan) => addInputExtensions(spec, plan))
+    const databases = await this.pool.prepare(this.realm.api, extended, migrating, spec.lab.id)
     if (!isRunProblem(databases)) return { spec, inputs, databases }
     const files = { ...resolveVariantFiles(spec.lab.files, spec.variant), ...spec.code }
     return locateMigrationError(databases, files)

@@ -10,7 +10,9 @@ import type { ProcessCommand, ProgramResult, ProgramTiming } from './program-typ
 export const liveLimits = {
   durationMs: 30 * 60_000,
   inputs: 20_000,
-  totalCharacters: 1_500_000,
+  totalCharacters: 2_500_000,
+  /** The size of one SQL request as JSON, in which 1 MB of binary data is hexadecimal. */
+  sqlCharacters: 2_200_000,
   inputsPerSecond: 1_000,
   inputsAtOnce: 5_000,
   connections: 100,

@@ -159,6 +159,8 @@ export const kafkaApis = {
   metadata: {
     key: 3,
     version: 4,
+    // The reader of kafka-go knows only versions 1 and 6.
+    maxVersion: 6,
     request: struct({ topics: nullableArray(string), allowsCreation: boolean }),
     response: struct({
       throttleMs,
@@ -177,6 +179,7 @@ export const kafkaApis = {
               leader: int32,
               replicas: array(int32),
               inSyncReplicas: array(int32),
+              offlineReplicas: constant(array(int32), [], 5),
             }),
           ),
         }),

@@ -20,6 +20,11 @@ export const pgExtensionBundles: ReadonlyMap<string, readonly string[]> = new Ma
   ),
 ])
 
+/** The sorted names of all bundles. */
+export const allPgExtensionBundles: readonly string[] = [
+  ...new Set([...pgExtensionBundles.values()].flat()),
+].sort()
+
 // In source code, the quotes around a name may be escaped with backslashes.
 const createExtensionPattern = /\bcreate\s+extension\s+(?:if\s+not\s+exists\s+)?\\?"?([\w-]+)/gi
 

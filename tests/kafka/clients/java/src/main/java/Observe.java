@@ -7,9 +7,12 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.*;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.resource.*;
 import org.apache.kafka.common.serialization.*;
 
 /** Prints what the Java client observes. Only the address and the credentials come from the URL. */
@@ -171,10 +174,27 @@ public class Observe {
     return getOutcome(() -> produce(record, Map.of("sasl.jaas.config", formatLogin("wrong"))));
   }
 
+  static int findBroker() throws Exception {
+    return admin.describeCluster().controller().get().id();
+  }
+
+  static Object pollWithConsumerProtocol(String topic) {
+    var settings = configure(Map.of("group.id", "java-new", "group.protocol", "consumer"));
+    var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+    consumer.subscribe(List.of(topic));
+    return consumer.poll(Duration.ofSeconds(20));
+  }
+
   static Object useMissingFeatures() {
     var topic = "java-admin";
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     var change = new AlterConfigOp(new ConfigEntry("retention.ms", "1"), AlterConfigOp.OpType.SET);
+    var partition = new TopicPartition(topic, 0);
+    var acl =
+        new AclBinding(
+            new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+            new AccessControlEntry("User:a", "*", AclOperation.READ, AclPermissionType.ALLOW));
+    var upgrade = Map.of("a", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
     List<Callable<?>> actions =
         List.of(
             Executors.callable(createProducer(Map.of("transactional.id", "java"))::initTransactions),
@@ -183,7 +203,19 @@ public class Observe {
             () -> admin.describeConfigs(List.of(resource)).all().get(),
             () -> admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get(),
             () -> admin.deleteConsumerGroups(List.of("java-group")).all().get(),
-            () -> admin.describeAcls(AclBindingFilter.ANY).values().get());
+            () -> admin.describeAcls(AclBindingFilter.ANY).values().get(),
+            () -> admin.createAcls(List.of(acl)).all().get(),
+            () -> admin.deleteAcls(List.of(acl.toFilter())).all().get(),
+            () -> admin.describeLogDirs(List.of(findBroker())).allDescriptions().get(),
+            () -> admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get(),
+            () -> admin.alterPartitionReassignments(Map.of(partition, Optional.empty())).all().get(),
+            () -> admin.listPartitionReassignments().reassignments().get(),
+            () -> admin.deleteConsumerGroupOffsets("java-group", Set.of(partition)).all().get(),
+            () -> admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get(),
+            () -> admin.describeUserScramCredentials().all().get(),
+            () -> admin.updateFeatures(upgrade, new UpdateFeaturesOptions()).all().get(),
+            () -> admin.listTransactions().all().get(),
+            () -> pollWithConsumerProtocol(topic));
     return actions.stream().map(Observe::getOutcome).toList();
   }
 }
