@@ -29,18 +29,31 @@ export function listStarters(patternsFolder: string): StarterContract[] {
     .map((file) => JSON.parse(readFileSync(file, 'utf8')))
 }
 
+/** These are stored without their period, because packages omit some hidden files. */
+const hiddenFiles = ['gitignore', 'python-version']
+
 function readFiles(folder: string, prefix = ''): StarterFiles {
   const files: Record<string, string> = {}
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     // An editor or a tool may have left its own files here.
     if (/^(\.|__pycache__$|target$)/.test(entry.name)) continue
     const file = path.join(folder, entry.name)
-    // npm omits a file named `.gitignore` from a package.
-    const name = prefix + (entry.name === 'gitignore' ? '.gitignore' : entry.name)
+    const name = prefix + (hiddenFiles.includes(entry.name) ? `.${entry.name}` : entry.name)
     if (entry.isDirectory()) Object.assign(files, readFiles(file, `${name}/`))
     else files[name] = readFileSync(file, 'utf8')
   }
   return files
+}
+
+/** Returns the files that every project of a language has, and the helpers named in `uses`. */
+export function readLanguageFiles(
+  patternsFolder: string,
+  language: string,
+  uses: StarterContract['uses'],
+): StarterFiles {
+  const read = (part: string): StarterFiles =>
+    readFiles(getResourcePath(patternsFolder, 'starters', 'languages', language, part))
+  return Object.assign({}, ...['project', ...uses].map(read))
 }
 
 export function createStarter(patternsFolder: string, request: StarterRequest): Starter {
@@ -60,10 +73,11 @@ export function createStarter(patternsFolder: string, request: StarterRequest): 
   const checkCommand = buildFirst + formatCheck(startCommand)
   const read = (...parts: string[]): StarterFiles =>
     readFiles(getResourcePath(patternsFolder, 'starters', ...parts))
-  const files = { 'README.md': formatStarterReadme(request, toolchain, checkCommand) }
-  for (const part of ['project', ...contract.uses])
-    Object.assign(files, read('languages', language, part))
-  Object.assign(files, read('exercises', exercise, language, 'starter'))
+  const files = {
+    'README.md': formatStarterReadme(request, toolchain, checkCommand),
+    ...readLanguageFiles(patternsFolder, language, contract.uses),
+    ...read('exercises', exercise, language, 'starter'),
+  }
   const solutionFiles = read('exercises', exercise, language, 'solution')
   return { files, solutionFiles, setupCommands, checkCommand }
 }

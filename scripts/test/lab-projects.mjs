@@ -15,6 +15,7 @@ import {
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { addGeneratedModules } from '../../app/model/protobuf/generated-modules.ts'
+import { programTemplateNames } from '../../workers/cli/args/template.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const baseProject = path.join(root, 'patterns', 'tsconfig.json')
@@ -124,7 +125,11 @@ export function writeLabProjects(labsFolder, outputFolder, ids = [], otherLabs =
   const exclude = [...variants, ...designFolders]
   const generated = path.join(copies, '.generated')
   writeProtoModules(labsFolder, generated)
-  const compilerOptions = { rootDirs: [labsFolder, generated] }
+  // The templates for programs import the files of the folder `program` as their own.
+  const templates = ['program', ...programTemplateNames].map((name) =>
+    path.join(root, 'resources', 'templates', name),
+  )
+  const compilerOptions = { rootDirs: [labsFolder, generated, ...templates] }
   write(labsFolder, { compilerOptions, files: [globals, ...files], include, exclude })
   // A design can import the building blocks and the modules of the challenge's other designs.
   for (const designs of designFolders) {

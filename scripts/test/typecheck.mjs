@@ -8,6 +8,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { programTemplateNames } from '../../workers/cli/args/template.ts'
 import { restoreVariantPath, writeLabProjects } from './lab-projects.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -21,8 +22,9 @@ const folders = readdirSync(root, { withFileTypes: true })
 const cacheFolder = path.join(root, 'out', 'types')
 const fixtures = ['sdk-lab', 'outbox-lab'].map((name) => path.join(root, 'tests', 'fixtures', name))
 const labsFolder = path.join(root, 'patterns')
+const templates = ['lab', 'starter', 'starter-http', ...programTemplateNames]
 const resources = ['challenges', 'courses', 'guides']
-  .concat(['lab', 'starter', 'starter-http', 'webhook', 'job'].map((name) => `templates/${name}`))
+  .concat(templates.map((name) => `templates/${name}`))
   .map((name) => path.join(root, 'resources', name))
 const labs = process.argv
   .slice(2)

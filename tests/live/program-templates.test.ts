@@ -1,4 +1,4 @@
-/** The templates `webhook` and `job` test a program with only a few settings. */
+/** The templates for outside programs test one with only a few settings. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -238,6 +238,79 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
     child.stderr.on('data', (text) => /Run 2 of/.test(text) && child.kill('SIGINT'))
     expect(await new Promise((resolve) => child.on('close', resolve))).toBe(1)
     expect(out).toMatch(/Not tried\s+- \d+ of \d+ runs, because the sweep was stopped.*no verdict/s)
+  })
+})
+
+describe.skipIf(!canRunPrograms)('the template api', { timeout: 400_000 }, () => {
+  const api = (design: string) => `api='${process.execPath}' transfers.mjs ${design}`
+
+  test.for([
+    [{ values: [{ a: 1 }, { b: 1 }] }, /"values" in settings.json must be a list of objects/],
+    [{ values: [{ source: 1, target: 2 }] }, /"payload" .* placeholder \{cents\}/],
+    [{ refusalStatuses: [500] }, /statuses from 400 to 499/],
+    [{ headers: {} }, /must contain \{id\}/],
+    [{ effectsQuery: null, invariants: {} }, /nothing is tested/],
+  ] as const)('rejects %j', slow, async ([changes, message]) => {
+    const { code, error } = await runOrreryCli('run', await createLab('api', changes))
+    expect([code, error]).toEqual([1, expect.stringMatching(message)])
+  })
+
+  test.for([
+    ['correct', {}, 'passed', /./],
+    ['no-deduplication', {}, 'failed', /took effect \d times/],
+    ['no-deduplication', { effectsQuery: null }, 'passed', /./],
+    ['commit-refusal', {}, 'failed', /was refused, but it took effect/],
+    ['correct', { refusalStatuses: [] }, 'failed', /status 422.* add it to refusalStatuses/],
+    ['correct', { invariants: { a: 'select * from b' } }, 'withheld', /b.* does not exist/],
+  ] as const)('judges %s with %j as %s', slow, async ([design, changes, result, text], context) => {
+    // Only the first transfers are possible, whatever their order.
+    const values = [{ source: 'acct_1', target: 'acct_2', cents: 20 }]
+    const lab = await createLab('api', { values, ...changes })
+    const { verdict } = await runProgram(context, api(design), 'run', lab)
+    expect([verdict.result, JSON.stringify(verdict)]).toEqual([result, expect.stringMatching(text)])
+  })
+
+  test('finds a lost update, whose replay needs no lab', slow, async (context) => {
+    const lab = await createLab('api')
+    const file = path.join(path.dirname(lab), 'bug.orrery')
+    const report = await sweep(context, api('no-lock'), 'sweep', lab, '-o', file)
+    expect(report.verdict).toMatchObject({ failure: { check: 'the balances add up to 300' } })
+    rmSync(lab, { recursive: true })
+    const { out } = await runOrreryCli('replay', file, '--approve-code')
+    expect(out).toMatch(/identical.*its query returned the row/s)
+  })
+})
+
+describe.skipIf(!canRunPrograms)('the template consumer', { timeout: 400_000 }, () => {
+  const consumer = (design: string) => `consumer='${process.execPath}' bookings.mjs ${design}`
+  const kafka = { destination: { topic: 'payments', partitionKey: '{id}' } }
+
+  test('rejects a destination with the fields of both brokers', slow, async () => {
+    const lab = await createLab('consumer', { destination: { queue: 'a', topic: 'a' } })
+    expect((await runOrreryCli('run', lab)).error).toMatch(/"destination" .* must be an object/)
+  })
+
+  test.for([
+    ['correct', { destination: { exchange: 'billing', routingKey: 'paid' } }, 'passed', /./],
+    ['correct', { destination: { queue: 'typo' } }, 'withheld', /Check the destination/],
+    ['no-deduplication', {}, 'failed', /took effect \d times/],
+    ['requeue', {}, 'failed', /still being retried/],
+    ['never-reject', {}, 'failed', /neither acknowledged nor rejected/],
+    ['discard', {}, 'failed', /never reached payments.dead/],
+    ['discard', { deadLetters: null }, 'passed', /./],
+    ['correct --kafka', kafka, 'passed', /./],
+    ['requeue --kafka', kafka, 'failed', /the failing message/],
+  ] as const)('judges %s with %j as %s', slow, async ([design, changes, result, text], context) => {
+    const lab = await createLab('consumer', changes)
+    const { verdict } = await runProgram(context, consumer(design), 'run', lab)
+    expect([verdict.result, JSON.stringify(verdict)]).toEqual([result, expect.stringMatching(text)])
+  })
+
+  test('finds a message that a crash loses', slow, async (context) => {
+    const lab = await createLab('consumer', { failingPayload: null })
+    const report = await sweep(context, consumer('acknowledge-first'), 'sweep', lab, '--seeds=1')
+    expect(report.verdict).toMatchObject({ failure: { checkId: 'no-lost-message' } })
+    expect(report.runs[report.decisiveRun]!.faults).toMatchObject([{ kind: 'crash' }])
   })
 })
 

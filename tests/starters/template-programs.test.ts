@@ -3,6 +3,7 @@ import { exec } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { programTemplateNames } from '../../workers/cli/args/template.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { hasToolchain } from '../support/toolchains.ts'
@@ -11,7 +12,7 @@ const options = { tags: ['slow'], timeout: 1_200_000, skip: !hasToolchain('pytho
 const lintCommand =
   '.venv/bin/pip install ruff==0.17.9 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check'
 
-test.for(['webhook', 'job'])(
+test.for(programTemplateNames)(
   '%s fails when flawed, and passes when corrected',
   options,
   async (template, { skip }) => {
@@ -28,7 +29,7 @@ test.for(['webhook', 'job'])(
     expect(await run(`${setup} && ${lintCommand}`)).toMatchObject({ code: 0 })
     expect(await run(sweep)).toMatchObject({
       code: 3,
-      text: expect.stringMatching(/Not met.*twice/),
+      text: expect.stringMatching(/Not met.*(twice|negative)/),
     })
     const corrected = await run(sweep.replace('flawed.py', 'corrected.py'))
     skip(

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { labDefinitionFiles, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
+import { isSupportFile } from '../../app/model/lab/support-files.ts'
 import type { LiveCommand } from '../../app/model/protocol/live-types.ts'
 import type { RunActivity, RunProblem, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { IncrementalHash } from '../../app/simulation/engine/recording/trace-recorder-types.ts'
@@ -214,7 +215,8 @@ export class SimulationRunner {
     const shown = shownTables()
     // All tables have been read, so SQL checks can reuse a database unless `run.query` needs it.
     const { files } = prepared.spec.lab
-    const isQueried = labDefinitionFiles.some((file) => files[file]?.includes('.query'))
+    const definitionFiles = [...labDefinitionFiles, ...Object.keys(files).filter(isSupportFile)]
+    const isQueried = definitionFiles.some((file) => files[file]?.includes('.query'))
     const start = () => this.pool.takeEmpty(isQueried ? [] : prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
     return {

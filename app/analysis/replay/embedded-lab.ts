@@ -7,6 +7,7 @@ import {
   patternVariantId,
   resolveVariantFiles,
 } from '../../model/lab/lab-files.ts'
+import { isSupportFile } from '../../model/lab/support-files.ts'
 import type { LabFiles } from '../../model/protocol/run-types.ts'
 import type { Replay } from './replay-format.ts'
 
@@ -15,7 +16,8 @@ type EmbeddedCode = Pick<Replay, 'variant' | 'code' | 'files'>
 /** Exercises and their patches contain solutions, so a replay never has them. */
 export function isEmbeddablePath(path: string): boolean {
   if (path === 'exercises.ts' || path.startsWith('exercises/')) return false
-  return isServiceCode(path) || path === labSettingsFile || /^[a-z][\w-]*\.ts$/i.test(path)
+  if (isServiceCode(path) || isSupportFile(path)) return true
+  return path === labSettingsFile || /^[a-z][\w-]*\.ts$/i.test(path)
 }
 
 /** Returns whether a replay can run without its lab. */
@@ -47,7 +49,9 @@ export function assembleEmbeddedLab(replay: EmbeddedCode): LabFileMap {
 export function hasEmbeddedFiles({ files }: LabFiles, replay: EmbeddedCode): boolean {
   const definition = selectSystemFiles(files, replay.variant)
   const code = resolveVariantFiles(files, replay.variant, replay.code) ?? {}
-  const definitionFiles = Object.entries(replay.files ?? {}).filter(([path]) => !path.includes('/'))
+  const definitionFiles = Object.entries(replay.files ?? {}).filter(
+    ([path]) => !isServiceCode(path),
+  )
   return (
     definitionFiles.every(([path, text]) => definition[path] === text) &&
     Object.entries(listRecordedCode(replay)).every(([name, text]) => code[name] === text)

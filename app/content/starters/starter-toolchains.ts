@@ -19,7 +19,10 @@ export const starterToolchains: Readonly<Record<StarterLanguage, StarterToolchai
   python: {
     prerequisites: 'Python 3.15 or later',
     mainFile: 'main.py',
-    setupCommands: ['python3 -m venv .venv', '.venv/bin/pip install -r requirements.txt'],
+    setupCommands: [
+      'python3 check_version.py && python3 -m venv .venv',
+      '.venv/bin/pip install -r requirements.txt',
+    ],
     startCommand: '.venv/bin/python main.py',
   },
   go: {

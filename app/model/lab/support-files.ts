@@ -1,8 +1,13 @@
 /**
- * The folder from which `lab.ts` and `checks.ts` can import. Only the labs that Orrery generates
- * for design challenges have it.
+ * The folder from which `lab.ts` and `checks.ts` can import. The labs that Orrery generates for
+ * design challenges and from the templates for programs have it.
  */
 export const labSupportFolder = '_support'
+
+const supportFilePattern = new RegExp(String.raw`^${labSupportFolder}/[a-z][\w-]*\.ts$`, 'i')
+
+/** Matches a support file that a lab's folder or a replay can have. */
+export const isSupportFile = (path: string): boolean => supportFilePattern.test(path)
 
 /** Returns the path to which a relative import in `importer` refers. */
 export function resolveRelativePath(importer: string, specifier: string): string {

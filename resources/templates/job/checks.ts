@@ -1,4 +1,6 @@
 import { always, eventually, type Run, type Witness } from 'orrery'
+import { describeWrongQuery, findAbandoned, listFinished } from './_support/effects.ts'
+import { readRows } from './_support/queries.ts'
 import settings from './settings.json'
 
 const expected = settings.effectsPerRun
@@ -6,27 +8,11 @@ const expected = settings.effectsPerRun
 /** A history would find a single digit in the values of other runs too. */
 const toSubject = (id: string): string => (/^\d$/.test(id) ? `run ${id}` : id)
 
-/**
- * Returns the columns of each row by position, as text. A row as an object would lose a column
- * whose name occurs twice.
- */
-function readRows(run: Run, query: string): (string | null)[][] {
-  // An error then quotes the query as it was written.
-  run.query('job', query)
-  const rows = run.query<{ columns: (string | null)[] }>(
-    'job',
-    `select array(select value from json_each_text(to_json(result.*))) as columns
-     from (${query.replace(/;[\s;]*(--[^'\n]*\s*)?$/, '')}\n) as result`,
-  )
-  return rows.map(({ columns }) => columns)
-}
-
 /** Returns the rows of the query, and the runs that have succeeded with their own rows. */
 function readEffects(run: Run) {
-  const rows = readRows(run, settings.effectsQuery)
-  const succeeded = run.requests().filter(({ failed }) => !failed)
-  const runs = succeeded.map(({ result: { id } }) => {
-    return { id: id as string, effects: rows.filter(([first]) => first === id) }
+  const rows = readRows(run, 'job', settings.effectsQuery)
+  const runs = listFinished(run).map(({ id }) => {
+    return { id, effects: rows.filter(([first]) => first === id) }
   })
   return { rows, runs }
 }
@@ -58,25 +44,18 @@ function findRepeatedEffects(run: Run): Witness[] {
   })
 }
 
-function findFailedRuns(run: Run): Witness[] {
-  const abandoned = run.requests().filter(({ outcome }) => outcome === 'failed')
-  if (abandoned.length === 0 && run.requests().some(({ outcome }) => outcome === 'pending'))
-    throw new Error('The scheduler had not finished. Give the job less work')
-  const isTotal = run.requests().every(({ failed }) => failed)
-  const advice = isTotal ? '. No run succeeded, so the request in settings.json may be wrong' : ''
-  return abandoned.map(({ lastEvent, error }) => ({ event: lastEvent, because: error + advice }))
-}
+const findFailedRuns = (run: Run): Witness[] =>
+  findAbandoned(run, 'No run succeeded, so the request in settings.json may be wrong')
 
 function findUnfinishedRuns(run: Run): Witness[] {
   const { rows, runs } = readEffects(run)
   const hasNoEffects = runs.every(({ effects }) => effects.length === 0)
-  const found = rows.length === 0 ? 'no rows' : `only other IDs, such as ${rows[0]![0]}`
   return runs
     .filter(({ effects }) => effects.length < expected)
     .map(({ id, effects }) => ({
       subject: toSubject(id),
       because: hasNoEffects
-        ? `${runs.length} runs reported a success, such as ${id}, but effectsQuery found ${found}. The query in settings.json may be wrong`
+        ? `${runs.length} runs reported a success, such as ${id}, but ${describeWrongQuery(rows[0]?.[0])}`
         : `the run ${id} reported a success, but it has only ${effects.length} of ${expected} effects`,
     }))
 }

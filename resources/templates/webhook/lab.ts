@@ -1,77 +1,20 @@
 import { constant, lab, scenario } from 'orrery'
+import { allowNull, readSettings, requireId, rules } from './_support/settings.ts'
 import settings from './settings.json'
 import settingsText from './settings.json?raw'
 
-const isHeader = ([name, value]: [string, unknown]): boolean =>
-  /^[\w!#$%&'*+.^`|~-]+$/.test(name) && typeof value !== 'object' && /^[ -~]*$/.test(String(value))
-
-const requirements: Record<string, [description: string, isValid: (value: unknown) => boolean]> = {
-  route: [
-    'a method and a path, such as "POST /webhook"',
-    (it) => /^(POST|PUT) \/\S*$/.test(String(it)),
-  ],
-  id: [
-    'text with {uuid} or {number}',
-    (it) => typeof it === 'string' && /\{(uuid|number)\}/.test(it),
-  ],
-  payload: ['JSON', (it) => it !== undefined],
-  headers: [
-    'an object whose values are numbers or ASCII text',
-    (it) => it?.constructor === Object && Object.entries(it).every(isHeader),
-  ],
-  secret: ['text', (it) => typeof it === 'string'],
-  signedText: ['text', (it) => typeof it === 'string'],
-  effectsQuery: ['a SQL query', (it) => typeof it === 'string'],
-  versionsQuery: ['a SQL query or null', (it) => it === null || typeof it === 'string'],
-}
-for (const name of Object.keys({ ...settings, ...requirements })) {
-  const [description, isValid] = requirements[name] ?? []
-  if (isValid === undefined) throw new Error(`settings.json has the unknown setting "${name}".`)
-  if (!isValid(Reflect.get(settings, name)))
-    throw new Error(`"${name}" in settings.json must be ${description}.`)
-}
-
-const eventPlaceholders = ['id', 'account', 'version', 'timestamp']
-const placeholders: Record<string, string[]> = {
-  id: ['uuid', 'number'],
-  route: [...eventPlaceholders, 'signature'],
-  payload: eventPlaceholders,
-  headers: [...eventPlaceholders, 'signature'],
-  signedText: [...eventPlaceholders, 'body'],
-}
-
-/** Returns the JSON of a setting without spaces. `JSON.parse` would round numbers and sort keys. */
-function readAsWritten(name: string): string {
-  const tokens = settingsText.match(/"(?:[^"\\]|\\.)*"|[{}[\]:,]|[^\s"{}[\]:,]+/g)!
-  const members: string[][] = [[]]
-  let depth = 0
-  for (const token of tokens.slice(1, -1)) {
-    if (token === '{' || token === '[') depth++
-    if (token === '}' || token === ']') depth--
-    if (token === ',' && depth === 0) members.push([])
-    else members.at(-1)!.push(token)
-  }
-  const [, , ...value] = members.findLast(([key]) => JSON.parse(key!) === name)!
-  return value.join('')
-}
-
-for (const [name, allowed] of Object.entries(placeholders)) {
-  for (const [text] of readAsWritten(name).matchAll(/\{?\{ *\w[\w.-]* *\}\}?/g)) {
-    if (allowed.some((it) => text.startsWith(`{${it}}`))) continue
-    const choices = allowed.map((it) => `{${it}}`).join(', ')
-    const escaped = text.replaceAll('{', '\\u007b')
-    throw new Error(
-      `"${name}" in settings.json has the unknown placeholder ${text}. It can contain ${choices}. To send the braces as text, write ${escaped} instead.`,
-    )
-  }
-}
-if (!['route', 'payload', 'headers'].some((name) => readAsWritten(name).includes('{id}')))
-  throw new Error('The route, the payload, or a header in settings.json must contain {id}.')
-
-/** Each variable is JSON, in which the provider fills the placeholders. */
-const env = Object.fromEntries(
-  [...Object.keys(placeholders), 'secret'].map((name) => [name, readAsWritten(name)]),
-)
+const ofEvent = ['id', 'account', 'version', 'timestamp']
+const env = readSettings(settingsText, {
+  route: { ...rules.route, placeholders: [...ofEvent, 'signature'] },
+  id: rules.id,
+  payload: { ...rules.json, placeholders: ofEvent },
+  headers: { ...rules.headers, placeholders: [...ofEvent, 'signature'] },
+  secret: rules.text,
+  signedText: { ...rules.text, placeholders: [...ofEvent, 'body'] },
+  effectsQuery: rules.query,
+  versionsQuery: allowNull(rules.query),
+})
+requireId(env, ['route', 'payload', 'headers'])
 
 export default lab({
   services: {

@@ -178,6 +178,8 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
       help: {
         basic: "Use the SDK's call, handle, and db. This is the default.",
         http: 'Use Hono, fetch, pg, and an HTTP load.',
+        api: 'Test your own API with concurrent requests, in any language.',
+        consumer: 'Test your own consumer of RabbitMQ or Kafka, in any language.',
         webhook: 'Test your own webhook receiver, in any language.',
         job: 'Test your own scheduled job, in any language.',
         'kafka-streams': 'Count in windows with Kafka Streams, against a live lab.',

@@ -1,7 +1,15 @@
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import { type CliFlagValues, UsageError } from './usage-error.ts'
 
-const templateNames = ['basic', 'http', 'webhook', 'job', 'kafka-streams', 'kafka-connect'] as const
+/** These test an outside program. */
+export const programTemplateNames = ['api', 'consumer', 'webhook', 'job'] as const
+const templateNames = [
+  'basic',
+  'http',
+  ...programTemplateNames,
+  'kafka-streams',
+  'kafka-connect',
+] as const
 export type TemplateName = (typeof templateNames)[number]
 
 export function parseTemplateArg(flagValues: CliFlagValues): { template?: TemplateName } {

@@ -26,6 +26,7 @@ import {
   type SharedManifest,
   sharedManifestFile,
 } from '../../../app/model/lab/shared-manifest.ts'
+import { isSupportFile, labSupportFolder } from '../../../app/model/lab/support-files.ts'
 import { isProtoFile } from '../../../app/model/protobuf/generate-module.ts'
 import { maxTextCharacters } from '../../../app/model/protocol/input-limits.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
@@ -102,6 +103,7 @@ function readLab(folder: string, warn: Warn): LabFiles {
     ...[...definitionFiles, ...lessonFiles].filter((name) => entries.includes(name)),
     ...(entries.includes('exercises.ts') ? listPatches(folder, patchFolder, warn) : []),
     ...listSystemFiles(folder),
+    ...listSupportFiles(folder),
     ...(hasSettings ? [labSettingsFile] : []),
     ...code.keys(),
   ].sort()
@@ -155,6 +157,14 @@ function listSystemFiles(folder: string): string[] {
     .filter((system) => statIfPresent(joinFolderPath(folder, `${system}/lab.ts`)) !== null)
     .flatMap((system) => listSourceFiles(folder, system))
     .filter((path) => findSystemOfFile(path) !== undefined)
+}
+
+function listSupportFiles(folder: string): string[] {
+  const directory = joinFolderPath(folder, labSupportFolder)
+  if (!statIfPresent(directory)?.isDirectory()) return []
+  return listEntries(directory)
+    .map((name) => `${labSupportFolder}/${name}`)
+    .filter(isSupportFile)
 }
 
 const listEntries = (folder: string): string[] =>
@@ -212,7 +222,7 @@ function importsSdk(file: string): boolean {
  * module. It lists only the folder itself, so a large unrelated tree is never walked.
  */
 function isVariant(folder: string, name: string, code: readonly string[], warn: Warn): boolean {
-  if (name === 'services' || projectFolder.test(name)) return false
+  if (['services', labSupportFolder].includes(name) || projectFolder.test(name)) return false
   const directory = joinFolderPath(folder, name)
   let entries: string[]
   try {

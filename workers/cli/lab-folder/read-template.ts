@@ -1,9 +1,10 @@
 /** Assembles the files of a new lab or example, and the advice that follows their list. */
-import { readFileSync } from 'node:fs'
+import { listRelativeImports } from '../../../app/model/lab/relative-imports.ts'
 import { getResourcePath } from '../../content-paths.ts'
 import { findOrreryCommand } from '../../orrery-command.ts'
 import { readLabFiles, readTextFolder } from '../../read-labs.ts'
-import type { TemplateName } from '../args/template.ts'
+import { readLanguageFiles } from '../../starters.ts'
+import { programTemplateNames, type TemplateName } from '../args/template.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 
 export interface Template {
@@ -11,14 +12,6 @@ export interface Template {
   readonly kind: 'lab' | 'example'
   readonly files: Readonly<Record<string, string>>
   readonly advice: readonly string[]
-}
-
-/** The Python programs use the same helpers as the starters. */
-const starterFiles = {
-  '.gitignore': 'project/gitignore',
-  'database.py': 'project/database.py',
-  'requirements.txt': 'project/requirements.txt',
-  'server.py': 'server/server.py',
 }
 
 const libraryTypesAdvice = [
@@ -33,15 +26,29 @@ function readOwnFiles(labsFolder: string, name: TemplateName): Template['files']
   return { ...files, 'README.md': readme }
 }
 
+/** The templates for programs share the folder `program`. Each gets the files that it imports. */
+function addSharedFiles(labsFolder: string, own: Template['files']): Template['files'] {
+  const shared = readTextFolder(getResourcePath(labsFolder, 'templates', 'program'))
+  const files = new Map(
+    Object.entries({ ...own, 'live.json': own['live.json'] ?? shared['live.json']! }),
+  )
+  // The loop also visits the files that it adds.
+  for (const [name, text] of files) {
+    for (const { target } of listRelativeImports(name, text))
+      if (Object.hasOwn(shared, target)) files.set(target, shared[target]!)
+  }
+  return Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)))
+}
+
 function readProgramTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
-  const read = (file: string): string =>
-    readFileSync(getResourcePath(labsFolder, 'starters', 'languages', 'python', file), 'utf8')
-  const helpers = Object.entries(starterFiles).map(([file, source]) => [file, read(source)])
+  // The Python programs use the same helpers as the starters.
+  const uses = name === 'consumer' ? 'consumer' : 'server'
+  const helpers = readLanguageFiles(labsFolder, 'python', [uses])
   const own = readOwnFiles(labsFolder, name)
   const [, commands] = /```sh\n(.*?)\n```/s.exec(own['README.md']!)!
   return {
     kind: 'lab',
-    files: { ...own, ...Object.fromEntries(helpers) },
+    files: { ...addSharedFiles(labsFolder, own), ...helpers },
     advice: [
       'Find the first bug of the flawed program:',
       ...[`cd ${folder}`, ...commands!.split('\n')].map((command) => `  ${command}`),
@@ -52,7 +59,8 @@ function readProgramTemplate(labsFolder: string, name: TemplateName, folder: str
 
 /** `folder` is quoted for a shell. */
 export function readTemplate(labsFolder: string, name: TemplateName, folder: string): Template {
-  if (name === 'webhook' || name === 'job') return readProgramTemplate(labsFolder, name, folder)
+  if (programTemplateNames.some((it) => it === name))
+    return readProgramTemplate(labsFolder, name, folder)
   if (name === 'kafka-streams' || name === 'kafka-connect') {
     const advice = ['README.md has the commands that run it.']
     return { kind: 'example', files: readOwnFiles(labsFolder, name), advice }
