@@ -49,7 +49,9 @@ export function runChildProcess(program, args, options = {}, onSpawn) {
  * @param {string} program
  * @param {readonly string[]} args
  */
-export async function runElectron(program, args, env = process.env) {
+export async function runElectron(program, args, inheritedEnv = process.env) {
+  // An editor's terminal can set this variable, with which Electron would run as Node.js.
+  const { ELECTRON_RUN_AS_NODE: _, ...env } = inheritedEnv
   let stderr = ''
   /** @type {import('node:stream').Readable | undefined} */
   let stream

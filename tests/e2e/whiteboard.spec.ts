@@ -87,7 +87,8 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await press('Escape')
     await button('Check').press('Enter')
     await expect(popover).toBeFocused()
-    await press('Delete')
+    // The delete key of a Mac has this name.
+    await press('Backspace')
     await expect(button(/^Arrow findLink/)).toBeFocused()
     await expect(board).toContainText('$50 of $60')
   })

@@ -85,6 +85,15 @@ test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () 
   expect(await ended).toEqual({ code: 11, output: 'window --data here\n' })
 })
 
+test.runIf(isPosix)('does not pass ELECTRON_RUN_AS_NODE to the window', async () => {
+  installElectron()
+  write('node_modules/electron/path.txt', 'electron')
+  const source = "console.log('ELECTRON_RUN_AS_NODE' in process.env)"
+  write('node_modules/electron/dist/electron', window(source))
+  const { ended } = start([], { ELECTRON_RUN_AS_NODE: '1' })
+  expect(await ended).toEqual({ code: 0, output: 'false\n' })
+})
+
 test.runIf(isPosix).each([
   ['', /code 3.*npm ci/s],
   ['The SUID sandbox helper binary was found', /chmod 4755 '.*own\/chrome-sandbox'/],

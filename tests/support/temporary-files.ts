@@ -1,11 +1,12 @@
 /** Creates temporary folders and files for tests. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, onTestFinished } from 'vitest'
 
 function createFolder(prefix: string, onFinished: (remove: () => void) => void): string {
-  const folder = mkdtempSync(path.join(tmpdir(), prefix))
+  // On macOS, the path of the temporary folder contains a symbolic link.
+  const folder = realpathSync(mkdtempSync(path.join(tmpdir(), prefix)))
   onFinished(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }

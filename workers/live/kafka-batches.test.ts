@@ -1,4 +1,4 @@
-import { gzipSync } from 'node:zlib'
+import { gzipSync, zstdCompressSync } from 'node:zlib'
 import { snappyCompress } from 'hysnappy'
 import lz4 from 'lz4js'
 import { describe, expect, test } from 'vitest'
@@ -10,22 +10,11 @@ import {
 } from '../../app/simulation/engine/kafka/record-batch.ts'
 import { addChecksum, readProducedBatch } from './kafka-batches.ts'
 
-/** Writes a Zstandard frame whose blocks each repeat one byte. */
-function compressRuns(data: Uint8Array): Uint8Array {
-  const frame = [0x28, 0xb5, 0x2f, 0xfd, 0, 0x38]
-  for (let start = 0, end = 1; start < data.length; start = end++) {
-    while (data[end] === data[start] && end - start < 100_000) end++
-    const header = ((end - start) << 3) | 2 | Number(end === data.length)
-    frame.push(header & 0xff, (header >> 8) & 0xff, header >> 16, data[start]!)
-  }
-  return Uint8Array.from(frame)
-}
-
 const codecs: { name: string; id: number; compress(data: Uint8Array): Uint8Array }[] = [
   { name: 'gzip', id: 1, compress: gzipSync },
   { name: 'snappy', id: 2, compress: snappyCompress },
   { name: 'lz4', id: 3, compress: (data) => lz4.compress(data) },
-  { name: 'zstd', id: 4, compress: compressRuns },
+  { name: 'zstd', id: 4, compress: zstdCompressSync },
 ]
 
 function createBatch(valueBytes: number, attributes = 0, change = (data: Uint8Array) => data) {

@@ -26,7 +26,7 @@ const postgres: ProjectServer = {
   portVariable: 'POSTGRES_PUBLISHED_PORT',
   variable: 'POSTGRES_URL',
   localUrl: 'postgres://app:app@127.0.0.1:5432/postgres',
-  image: 'postgres:18',
+  image: 'postgres:19',
   environment: { POSTGRES_USER: 'app', POSTGRES_PASSWORD: 'app' },
   dataFolder: '/var/lib/postgresql',
   healthCommand: 'pg_isready -h 127.0.0.1 -U app',
@@ -72,7 +72,7 @@ const describeKafka = (partitions: number): ProjectServer => ({
   variable: 'KAFKA_BROKERS',
   localUrl: '127.0.0.1:9092',
   containerUrl: 'kafka.server:19092',
-  image: 'apache/kafka:3.9.1',
+  image: 'apache/kafka:4.4.0',
   environment: {
     KAFKA_NODE_ID: '1',
     KAFKA_PROCESS_ROLES: 'broker,controller',

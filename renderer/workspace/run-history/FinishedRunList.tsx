@@ -51,7 +51,7 @@ function RunList({ finishedRuns: history }: { finishedRuns: FinishedRunsState })
     else if (event.key === 'Home') buttons[0]!.focus()
     else if (event.key === 'End') buttons.at(-1)!.focus()
     else if (event.key === 'F2') setRenaming(id)
-    else if (event.key === 'Delete') {
+    else if (event.key === 'Delete' || event.key === 'Backspace') {
       buttons[index === 0 ? 1 : index - 1]?.focus()
       removeCachedRun(id)
     } else return

@@ -1,10 +1,9 @@
 /** The `export` command writes a lab's services as a Node.js project. */
-import { readdirSync } from 'node:fs'
 import { createProject } from '../../../app/content/project/create-project.ts'
 import { readProjectTemplate, writeProject } from '../../project-folder.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { joinFolderPath, statIfPresent } from '../lab-folder/paths.ts'
+import { joinFolderPath, listOwnEntries, statIfPresent } from '../lab-folder/paths.ts'
 import { type CliCommandContext, resolveCliRun } from '../resolve-run-arguments.ts'
 
 /** Returns the exit code, which is 1 if the code cannot be exported. */
@@ -14,7 +13,7 @@ export async function executeExportCommand(
 ): Promise<number> {
   const { terminal, supervisor } = context
   const stats = statIfPresent(folder)
-  if (stats !== null && (!stats.isDirectory() || readdirSync(folder).some((it) => it !== '.git')))
+  if (stats !== null && (!stats.isDirectory() || listOwnEntries(folder).some((it) => it !== '.git')))
     throw new UsageError(`${folder} already exists and is not an empty folder. Choose another one.`)
   const { spec } = await resolveCliRun(context, run)
   const end = terminal.progress(() => `Exporting ${spec.lab.id} …`, 'never')

@@ -1,6 +1,5 @@
 /** The `patch` command converts between a patch of an exercise and a folder of service files. */
 
-import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../../app/model/lab/lab-files.ts'
@@ -25,7 +24,7 @@ import { planAnswerUpdate } from '../../../app/simulation/judging/exercise/plan-
 import { getLabFolder } from '../../content-paths.ts'
 import type { PatchArgs } from '../args/patch.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { joinFolderPath, statIfPresent } from '../lab-folder/paths.ts'
+import { joinFolderPath, listOwnEntries, statIfPresent } from '../lab-folder/paths.ts'
 import { writeFolderFiles } from '../lab-folder/write-files.ts'
 import { loadLab } from '../load-lab.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
@@ -174,7 +173,7 @@ function writePatch(
 function writePatchedFiles(lab: LabFiles, exercise: ExerciseEdits, args: PatchArgs): string[] {
   const { name, folder } = args
   const stats = statIfPresent(folder)
-  if (stats !== null && (!stats.isDirectory() || readdirSync(folder).length > 0))
+  if (stats !== null && (!stats.isDirectory() || listOwnEntries(folder).length > 0))
     throw new UsageError(`${folder} already exists and is not an empty folder. Choose another one.`)
   const code = applyEdits(resolveBase(lab, exercise, name), findEdits(lab, exercise, args))
   return writeFolderFiles(folder, code, 'wx').map((file) => joinFolderPath(folder, file))

@@ -18,7 +18,7 @@ import { getLabFolder } from '../../content-paths.ts'
 import { readCourseChapters } from '../../read-courses.ts'
 import type { RebaseArgs } from '../args/patch.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { joinFolderPath, statIfPresent } from '../lab-folder/paths.ts'
+import { joinFolderPath, listOwnEntries, statIfPresent } from '../lab-folder/paths.ts'
 import { readCommittedLab } from '../lab-folder/read-committed-lab.ts'
 import { readLabFolder } from '../lab-folder/read-lab-folder.ts'
 import { writeFolderFiles } from '../lab-folder/write-files.ts'
@@ -35,7 +35,7 @@ export async function executeRebaseCommand(
 ): Promise<number> {
   const { conflictFolder } = args
   const stats = conflictFolder === undefined ? null : statIfPresent(conflictFolder)
-  if (stats !== null && (!stats.isDirectory() || readdirSync(conflictFolder!).length > 0))
+  if (stats !== null && (!stats.isDirectory() || listOwnEntries(conflictFolder!).length > 0))
     throw new UsageError(
       `${conflictFolder} already exists and is not an empty folder. Choose another one.`,
     )

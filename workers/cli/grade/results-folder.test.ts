@@ -24,6 +24,13 @@ test('replaces its own unchanged results, even if one was deleted', () => {
   expect(notices).toEqual([])
 })
 
+test('keeps using a folder that Finder has displayed', () => {
+  const { folder, notices, open } = gradeOnce()
+  writeFiles(folder, { '.DS_Store': 'view', 'code/.DS_Store': 'view' })
+  open().write(listResults('second'))
+  expect([read(folder, 'grades.csv'), notices]).toEqual(['second', []])
+})
+
 test.each(['grades.csv', 'Zoë.txt', 'code/a.ts', 'notes/late.md', '.orrery-grades.json'])(
   'leaves a folder alone in which the teacher wrote %s',
   (name) => {

@@ -1,7 +1,8 @@
 /** Writes the results of `grade` without replacing a file that the teacher has made or changed. */
 import { createHash } from 'node:crypto'
-import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, lstatSync, readFileSync, realpathSync } from 'node:fs'
 import path from 'node:path'
+import { listOwnEntries } from '../lab-folder/paths.ts'
 import { writeFolderFiles } from '../lab-folder/write-files.ts'
 
 /** This file has the hash of each file that `grade` has written to its folder. */
@@ -21,7 +22,7 @@ function isReplaceable(folder: string, name: string, hashes: FileHashes): boolea
   const stats = lstatSync(file, { throwIfNoEntry: false })
   if (stats === undefined || name === manifestName) return true
   if (stats.isDirectory())
-    return readdirSync(file).every((child) =>
+    return listOwnEntries(file).every((child) =>
       isReplaceable(folder, path.posix.join(name, child), hashes),
     )
   return stats.isFile() && hashes.has(name) && hashes.get(name) === hash(readFileSync(file))

@@ -1,5 +1,5 @@
 /** Interprets and formats the paths of lab folders. */
-import { existsSync, realpathSync, type Stats, statSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync, type Stats, statSync } from 'node:fs'
 import path from 'node:path'
 
 /** Returns whether an argument can only be a path and not the ID of a lab. */
@@ -29,6 +29,13 @@ export function deriveLabId(folder: string): string {
   const words = unaccented.match(/[a-z0-9]+/g) ?? ['lab']
   return words.join('-').slice(0, 64).replace(/-$/, '')
 }
+
+/** Finder and Explorer add these files to a folder that they display. */
+const fileManagerFiles = ['.DS_Store', 'Thumbs.db', 'desktop.ini']
+
+/** Lists the entries of a folder that a person or Orrery has put there. */
+export const listOwnEntries = (folder: string): string[] =>
+  readdirSync(folder).filter((name) => !fileManagerFiles.includes(name))
 
 /** Follows symlinks. Returns null if the path does not exist or cannot be accessed. */
 export function statIfPresent(file: string): Stats | null {

@@ -208,7 +208,8 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
       stepBoard(event.shiftKey ? 'redo' : 'undo')
       focusTarget(target)
     }
-    if (event.key === 'Delete' && event.target === pane.current) remove(design, target)
+    const isDelete = event.key === 'Delete' || event.key === 'Backspace'
+    if (isDelete && event.target === pane.current) remove(design, target)
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
     const items = [...event.currentTarget.querySelectorAll<HTMLElement>('button.board-option')]
     if (step) items.at((items.indexOf(event.target as HTMLElement) + step) % items.length)?.focus()
