@@ -5,7 +5,8 @@ await pool.query(`
   create table if not exists accounts (id text primary key, cents int);
   create table if not exists transfers (request_id text);
   create table if not exists requests (id text primary key);
-  insert into accounts select 'acct_' || n, 100 from generate_series(1, 3) n on conflict do nothing`)
+  insert into accounts select 'acct_' || n, 100 from generate_series(1, 3) n
+  on conflict do nothing`)
 
 async function transfer(db, id, { source, target, cents }) {
   const claim = await db.query('insert into requests values ($1) on conflict do nothing', [id])

@@ -13,7 +13,10 @@ export async function executeExportCommand(
 ): Promise<number> {
   const { terminal, supervisor } = context
   const stats = statIfPresent(folder)
-  if (stats !== null && (!stats.isDirectory() || listOwnEntries(folder).some((it) => it !== '.git')))
+  if (
+    stats !== null &&
+    (!stats.isDirectory() || listOwnEntries(folder).some((it) => it !== '.git'))
+  )
     throw new UsageError(`${folder} already exists and is not an empty folder. Choose another one.`)
   const { spec } = await resolveCliRun(context, run)
   const end = terminal.progress(() => `Exporting ${spec.lab.id} …`, 'never')

@@ -180,7 +180,8 @@ public class Observe {
 
   static Object pollWithConsumerProtocol(String topic) {
     var settings = configure(Map.of("group.id", "java-new", "group.protocol", "consumer"));
-    var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+    var consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     consumer.subscribe(List.of(topic));
     return consumer.poll(Duration.ofSeconds(20));
   }
@@ -208,7 +209,8 @@ public class Observe {
             () -> admin.deleteAcls(List.of(acl.toFilter())).all().get(),
             () -> admin.describeLogDirs(List.of(findBroker())).allDescriptions().get(),
             () -> admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get(),
-            () -> admin.alterPartitionReassignments(Map.of(partition, Optional.empty())).all().get(),
+            () ->
+                admin.alterPartitionReassignments(Map.of(partition, Optional.empty())).all().get(),
             () -> admin.listPartitionReassignments().reassignments().get(),
             () -> admin.deleteConsumerGroupOffsets("java-group", Set.of(partition)).all().get(),
             () -> admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get(),
