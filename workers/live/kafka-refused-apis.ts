@@ -62,20 +62,18 @@ const configResult = { error, message, ...configResource }
 const emptyList = skipList(string)
 
 /** In a flexible version, a length is one more than the size, and headers and bodies have tags. */
-const compactNull = constant(int8, 0)
-const compactEmptyList = constant(int8, 1)
+const compactLength = convert(
+  int8,
+  (length) => length - 1,
+  (size) => size + 1,
+)
+const compactBytes = defineNullableBytes(compactLength)
+const compactNull = constant(compactBytes, null)
+const compactMessage = constant(compactBytes, Buffer.from(messageText))
+const compactEmptyList = constant(compactLength, 0)
 const noTags = constant(int8, 0)
 const refuseFlexible = (fields: Record<string, WireType<undefined>>) =>
   refuseAll({ headerTags: noTags, throttleMs, error, ...fields, tags: noTags })
-const compactBytes = defineNullableBytes(
-  convert(
-    int8,
-    (length) => length - 1,
-    (size) => size + 1,
-  ),
-)
-/** An error without a message crashes librdkafka. */
-const compactMessage = constant(compactBytes, Buffer.from(messageText))
 const refuseFlexibleList = refuseFlexible({ message: compactMessage, results: compactEmptyList })
 
 const accessControlEntry = struct({
@@ -208,7 +206,22 @@ export const refusedApis: readonly RefusedApi[] = [
     version: 0,
     refuse: refuseAll({ throttleMs, error, message, entries: emptyList }),
   },
-  { name: 'DescribeUserScramCredentials', key: 50, version: 0, refuse: refuseFlexibleList },
+  {
+    name: 'DescribeUserScramCredentials',
+    key: 50,
+    version: 0,
+    // An error for the whole request would crash librdkafka, so one nameless user has the error.
+    refuse: refuseFlexible({
+      error: constant(int16, KafkaErrorCode.none),
+      message: compactNull,
+      userCount: constant(compactLength, 1),
+      user: constant(compactBytes, new Uint8Array(0)),
+      userError: error,
+      userMessage: compactMessage,
+      credentials: compactEmptyList,
+      userTags: noTags,
+    }),
+  },
   { name: 'UpdateFeatures', key: 57, version: 0, refuse: refuseFlexibleList },
   {
     name: 'ListTransactions',
