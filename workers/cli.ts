@@ -13,7 +13,7 @@ import { listPermissionFlags, listProgramPaths } from './permission-model.ts'
 
 /** These commands nearly always need a lab process, which can start while their code loads. */
 const labCommandPattern =
-  /^(run|exercise|sweep|step|trace|sql|compare|replay|note|verify|board test|challenge (run|submit)) /
+  /^(run|exercise|sweep|race|step|trace|sql|compare|replay|note|verify|board test|challenge (run|submit)) /
 
 /** Runs one command and returns its exit code. */
 export async function runCommandLine(

@@ -1,4 +1,5 @@
 /** Parses and executes a command. `cli.ts` loads this bundle. */
+
 import { createSupervisor } from '../app/judge/create-supervisor.ts'
 import type { CommandLineHost } from '../app/simulation/supervisor/command-line-host.ts'
 import type { LabProcessJobHandle } from '../app/simulation/supervisor/lab-process-job.ts'
@@ -17,6 +18,7 @@ import { executeNewCommand, executeTypesCommand } from './cli/commands/new.ts'
 import { executePairNotesCommand } from './cli/commands/pair-notes.ts'
 import { executePatchCommand } from './cli/commands/patch.ts'
 import { executePostgresCommand } from './cli/commands/postgres.ts'
+import { executeRaceCommand } from './cli/commands/race.ts'
 import { executeRebaseCommand } from './cli/commands/rebase-patches.ts'
 import { executeReplayCommand } from './cli/commands/replay.ts'
 import { executeRunCommand } from './cli/commands/run.ts'
@@ -125,6 +127,8 @@ async function dispatch(context: CliCommandContext, request: CliRequest): Promis
       return executeTraceCommand(context, request)
     case 'compare':
       return executeCompareCommand(context, request)
+    case 'race':
+      return executeRaceCommand(context, request)
     case 'sql':
       return executeSqlCommand(context, request)
   }

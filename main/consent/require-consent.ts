@@ -45,6 +45,10 @@ export function guardSupervisorWithConsent(
       check(attempt)
       return supervisor.grade(attempt, listener)
     },
+    execute: (task, listener, role) => {
+      check(task)
+      return supervisor.execute(task, listener, role)
+    },
     // A query repeats its run if the process that held the run is gone.
     query: async (run, spec, question) => {
       check(spec)

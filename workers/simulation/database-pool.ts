@@ -75,7 +75,7 @@ export class DatabasePool {
 
   /** Discards the prepared databases and makes their instances available for reuse. */
   discardPrepared(): void {
-    for (const { database } of this.#entries.splice(0)) this.#renew(database)
+    for (const { database } of this.#entries.splice(0)) this.giveBack(database)
   }
 
   /** Keeps databases prepared while `work` prepares others, which could otherwise replace them. */
@@ -91,7 +91,8 @@ export class DatabasePool {
     }
   }
 
-  #renew(database: EmbeddedDatabase): void {
+  /** Makes a database available again, empty. */
+  giveBack(database: EmbeddedDatabase): void {
     if (database.resetToImage()) this.#idle.push(database)
     else database.close()
   }
@@ -117,7 +118,7 @@ export class DatabasePool {
     const at = this.#entries.findLastIndex(
       (item) => ended.includes(item.prepared) && item.tookMs < fastPreparationMs,
     )
-    if (at >= 0) this.#renew(this.#entries.splice(at, 1)[0]!.database)
+    if (at >= 0) this.giveBack(this.#entries.splice(at, 1)[0]!.database)
     return this.#idle.pop() ?? this.#boot()
   }
 
@@ -193,7 +194,7 @@ export class DatabasePool {
         onActivity,
       })
       if ('code' in result) {
-        this.#renew(database)
+        this.giveBack(database)
         return result
       }
       database.snapshot()

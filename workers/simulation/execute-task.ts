@@ -1,5 +1,6 @@
-/** Executes the tasks of an exercise's plan in a lab process. */
+/** Executes the tasks of a judge's plan in a lab process. */
 
+import type { LevelResult, OrderViews } from '../../app/model/protocol/order-types.ts'
 import type { RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { Task, TaskDoneReport } from '../../app/model/protocol/task-types.ts'
 import {
@@ -11,10 +12,13 @@ import type {
   ExerciseOutline,
   ExerciseTaskSpec,
   OutlineTask,
+  TrialResult,
 } from '../../app/simulation/judging/exercise/tasks.ts'
 import { getRunAbortProblem } from '../../app/simulation/judging/run-outcome.ts'
+import type { OrderTask } from '../../app/simulation/postgres/orders/order-tasks.ts'
 import { isRunProblem, loadLabDefinition, selectDefiningLab } from './compile-lab.ts'
 import type { SimulationRealm } from './create-sandbox-realm.ts'
+import { executeOrderTask } from './execute-order-task.ts'
 import { executeTrial } from './execute-trial.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
@@ -27,13 +31,13 @@ export async function executeTask(
   given: Task,
   post: Post,
 ): Promise<void> {
-  const task = given as ExerciseTaskSpec
+  const task = given as ExerciseTaskSpec | OrderTask
   const finish = (outcome: Pick<TaskDoneReport, 'result' | 'error'>): void =>
     post({ type: 'report', report: { type: 'task-done', run, ...outcome } })
-  const result =
-    task.kind === 'outline'
-      ? outlineExercise(runner.realm, task)
-      : await executeTrial(runner, run, task, post)
+  let result: ExerciseOutline | TrialResult | LevelResult | OrderViews | RunProblem
+  if (task.kind === 'outline') result = outlineExercise(runner.realm, task)
+  else if (task.kind === 'trial') result = await executeTrial(runner, run, task, post)
+  else result = await executeOrderTask(runner, run, task, post)
   if (isRunProblem(result)) finish({ result: null, error: result })
   else finish({ result, error: 'outcome' in result ? getRunAbortProblem(result.outcome) : null })
 }

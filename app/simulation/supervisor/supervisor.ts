@@ -102,6 +102,12 @@ export interface Supervisor extends RunKeeper {
     spec: ExerciseSubmission,
     onProgress?: (progress: JudgeProgress) => void,
   ): LabProcessJobHandle<GradingDoneReport>
+  /** Executes a task of a plan. Its result is not stored. */
+  execute(
+    task: Task,
+    listener?: (report: LabProcessReport) => void,
+    role?: JobRole,
+  ): LabProcessJobHandle<TaskDoneReport>
   describe(lab: LabFiles, settings?: DeploymentSettings): Promise<LabDescribedReport>
   /**
    * Executes a run and discards it, so that the lab's code and databases are ready for later runs.
@@ -280,11 +286,19 @@ export class ProcessSupervisor implements Supervisor {
     return { id: run, stop, done: done.then((verdict) => ({ type: 'judged', run, verdict })) }
   }
 
+  execute(
+    spec: Task,
+    listener: (report: LabProcessReport) => void = () => {},
+    role: JobRole = {},
+  ): LabProcessJobHandle<TaskDoneReport> {
+    const command = { type: 'task', run: this.#nextRun++, spec } as const
+    return this.#submit(command, listener, role) as LabProcessJobHandle<TaskDoneReport>
+  }
+
   #startTask(spec: Task, role: JobRole): StartedJob<TaskDoneReport> {
     const stored = this.#store.findTask(spec)
     if (stored !== undefined) return { done: Promise.resolve(stored), stop: () => {} }
-    const command = { type: 'task', run: this.#nextRun++, spec } as const
-    const job = this.#submit(command, () => {}, role) as LabProcessJobHandle<TaskDoneReport>
+    const job = this.execute(spec, undefined, role)
     void job.done.then((report) => this.#store.keepTask(spec, report))
     return job
   }

@@ -40,6 +40,7 @@ export function shareRuns(supervisor: Supervisor, lab: RunSpec['lab']): Supervis
       return { id: run.job.id, stop: () => run.job.stop(), done }
     },
     keep: supervisor.keep.bind(supervisor),
+    execute: supervisor.execute.bind(supervisor),
     sweep: supervisor.sweep.bind(supervisor),
     grade: supervisor.grade.bind(supervisor),
     describe: supervisor.describe.bind(supervisor),

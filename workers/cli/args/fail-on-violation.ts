@@ -7,7 +7,7 @@ export const failOnViolationFlags: CliFlagTable = {
     help:
       'Exit with code 3 if a check fails, or 4 if the result is inconclusive.\n' +
       'This is the default for exercise, challenge submit, board test, merge,\n' +
-      'and sweep without --shard.',
+      'race, and sweep without --shard.',
   },
   'no-fail-on-violation': { help: 'Exit with code 0 whatever the verdict is.' },
 }

@@ -53,6 +53,11 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     report: reportFlag,
     ...failOnViolationFlags,
   },
+  race: {
+    max: { value: 'N', help: 'Try at most N orders at each isolation level (default: 5,000).' },
+    json: jsonFlag,
+    ...failOnViolationFlags,
+  },
   sweep: {
     ...runFlags,
     ...sweepFlags,

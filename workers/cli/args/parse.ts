@@ -66,7 +66,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const approval = has('approve-code') ? ({ approveCode: true } as const) : {}
   // The verdict on a shard comes from `merge`.
-  const givesVerdict = known === 'merge' || (known === 'sweep' && !has('shard'))
+  const givesVerdict = known === 'merge' || known === 'race' || (known === 'sweep' && !has('shard'))
   const failOnViolation = parseFailOnViolation(flagValues, givesVerdict)
   const strictness = failOnViolation ? { failOnViolation } : {}
   if (known === 'note' && has('pair')) {
@@ -83,6 +83,15 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)
     return { command: 'note', lab, json: has('json'), write: has('write'), seeds }
+  }
+  if (known === 'race') {
+    const [file, extra] = positionals
+    if (file === undefined) throw new UsageError('Missing file name. Use race FILE.sql.')
+    if (extra !== undefined)
+      throw new UsageError(`Unexpected argument "${extra}". race takes one file.`)
+    const max = flagValues.get('max')?.[0]
+    const maxOrders = max === undefined ? undefined : parseIntegerFlag('--max', max, 1, 1_000_000)
+    return { command: 'race', file, maxOrders, json: has('json'), ...strictness }
   }
   if (known === 'verify') {
     const lab = parseLabArg(known, positionals)

@@ -153,6 +153,13 @@ export type CliRequest =
       readonly json: boolean
     }
   | {
+      readonly command: 'race'
+      readonly file: string
+      readonly maxOrders: number | undefined
+      readonly json: boolean
+      readonly failOnViolation?: boolean
+    }
+  | {
       readonly command: 'sql'
       readonly run: RunArgs
       readonly sql: string

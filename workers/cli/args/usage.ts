@@ -26,6 +26,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   grade: { 'grade DIR': 'Grade a class, given a folder or zip file of submissions.' },
   replay: { 'replay FILE.orrery': 'Repeat a saved run and report whether and where it diverges.' },
   sweep: { 'sweep <lab>': 'Search many runs for one that fails a check.' },
+  race: { 'race FILE.sql': 'Run two or three transactions in every order.' },
   serve: { 'serve <lab>': 'Run a lab live, for curl, psql, and your own programs.' },
   trace: { 'trace <lab>': 'Run a lab and export its trace.' },
   compare: {

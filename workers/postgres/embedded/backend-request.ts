@@ -1,5 +1,8 @@
 /** The input, the output, and the progress of one request to a backend. */
-import type { BackendReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
+import type {
+  BackendReply,
+  RowPause,
+} from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { ComputationTimer } from './computation-timer.ts'
 import { LatchWaits } from './latch-waits.ts'
 import type { Suspendable } from './native-stacks.ts'
@@ -17,6 +20,8 @@ export class BackendRequest {
   output: Buffer
   outputBytes = 0
   tableStatements = 0
+  rowOperations = 0
+  pause: RowPause | undefined
   /** The number of transactions with an ID that it has committed. */
   writeCommits = 0
   /** Whether it has stopped before its Sync message. */

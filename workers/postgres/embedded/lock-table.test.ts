@@ -53,10 +53,10 @@ test('agrees with pg_locks and pg_blocking_pids on random waits', () => {
       const id = running[at]!
       if (send(id, statements[random.below(statements.length)]!) !== 'waiting') continue
       running.splice(at, 1)
-      const { type, key, blockerIds, isQueued } = database.port.findAwaitedLock(id)!
+      const { type, mode, key, blockerIds, isQueued } = database.port.findAwaitedLock(id)!
       seen.add(`${type}${isQueued ? ' queue' : ''}`)
-      expect(type).toBe(
-        queryValue(`select locktype from pg_locks where pid = ${id} and not granted`),
+      expect(type + mode).toBe(
+        queryValue(`select locktype || mode from pg_locks where pid = ${id} and not granted`),
       )
       if (type === 'advisory') expect(['-5000000000', '(1, -2)']).toContain(key)
       const blockers = listBlockers(id)

@@ -114,6 +114,34 @@ export function splitSqlScript(script: string): ScriptStatement[] {
   return statements
 }
 
+/** A stretch of code, or one string, quoted identifier, comment, or dollar-quoted body. */
+export interface SqlPiece {
+  readonly text: string
+  readonly offset: number
+  readonly isCode: boolean
+}
+
+export function splitSqlPieces(sql: string): SqlPiece[] {
+  const pieces: SqlPiece[] = []
+  let start = 0
+  const add = (end: number, isCode: boolean): void => {
+    if (end > start) pieces.push({ text: sql.slice(start, end), offset: start, isCode })
+    start = end
+  }
+  for (let offset = 0; offset < sql.length;) {
+    const hasEscapes =
+      sql[offset] === "'" && /(^|\W)e$/i.test(sql.slice(Math.max(0, offset - 2), offset))
+    const end = hasEscapes ? findStringEnd(sql, offset, true) : skipQuoted(sql, offset)
+    if (end > offset) {
+      add(offset, true)
+      add(end, false)
+    }
+    offset = Math.max(end, offset + 1)
+  }
+  add(sql.length, true)
+  return pieces
+}
+
 /**
  * Returns the end of the string, quoted identifier, comment, or dollar-quoted body at `offset`, or
  * `offset` if there is none.

@@ -61,6 +61,27 @@ export function executeSqlAsText(
   }
 }
 
+/** Returns the result of each statement in the response to a simple query. */
+export function readTextResults(
+  port: PostgresTransport,
+  length: number,
+  limits: SqlTextResultLimits,
+): TextQueryResult[] {
+  const { responseBuffer: bytes } = port
+  const results: TextQueryResult[] = []
+  let start = 0
+  for (let offset = 0; offset < length;) {
+    const kind = bytes[offset]
+    offset += 1 + int32(bytes, offset + 1)
+    if (kind !== pgMessageTypes.commandComplete && kind !== pgMessageTypes.error) continue
+    const reader = new TextResultReader(port, limits)
+    reader.read(offset, start)
+    results.push(reader.result)
+    start = offset
+  }
+  return results
+}
+
 class TextResultReader {
   readonly result: TextQueryResult = {
     columns: [],
@@ -80,10 +101,10 @@ class TextResultReader {
     this.#limits = limits
   }
 
-  read(length: number): void {
+  read(length: number, from = 0): void {
     const { responseBuffer } = this.#port
     this.isSuspended = false
-    let offset = 0
+    let offset = from
     while (offset < length) {
       this.#handleMessage(responseBuffer[offset]!, offset + 5)
       offset += 1 + int32(responseBuffer, offset + 1)
