@@ -32,6 +32,7 @@ const clients = {
       'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
       'TOPIC_DELETION_DISABLED',
       ...Array(4).fill('POLICY_VIOLATION'),
+      '_FATAL',
     ],
   },
   java: {
@@ -82,7 +83,7 @@ describe.for(['python', 'java'] as const)(
       await lab.waitFor(/Kafka transactions are not available/)
       for (const api of ['DeleteTopics', 'DescribeUserScramCredentials'])
         await lab.waitFor(new RegExp(`The Kafka API ${api} is not available`))
-      if (language === 'java') await lab.waitFor(/Set group.protocol to classic/)
+      await lab.waitFor(/Set group.protocol to classic/)
       await lab.stop()
     })
 

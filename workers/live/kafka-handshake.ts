@@ -40,7 +40,7 @@ const versionRanges: readonly VersionRange[] = [
   ...[...Object.values(kafkaApis), ...refusedApis].map((api) => ({
     key: api.key,
     minVersion: 'minVersion' in api ? api.minVersion : api.version,
-    maxVersion: 'maxVersion' in api ? api.maxVersion : api.version,
+    maxVersion: ('maxVersion' in api ? api.maxVersion : undefined) ?? api.version,
   })),
   saslHandshake,
   saslAuthenticate,

@@ -52,9 +52,9 @@ function serveKafka(socket: Socket, gate: InputGate, onOutage: () => void): void
   }
 
   function refuseApi(session: KafkaSession, api: RefusedApi, frame: Buffer): Promise<void> {
-    const { name, version, advice = 'Remove its call.' } = api
+    const { name, advice = 'Remove its call.' } = api
     gate.notify(`The Kafka API ${name} is not available in Orrery. ${advice}`)
-    const response = decodeRequestHeader(frame).version === version && api.refuse?.(frame)
+    const response = isSupportedVersion(decodeRequestHeader(frame)) && api.refuse?.(frame)
     if (response) return session.enqueue(() => response)
     socket.end()
     return Promise.resolve()

@@ -27,6 +27,7 @@ export interface RefusedApi {
   readonly name: string
   readonly key: number
   readonly version: number
+  readonly maxVersion?: number
   /** Says what to change, if removing a call is not enough. */
   readonly advice?: string
   /** Returns the response to a request. Without it, the listener closes the connection. */
@@ -232,8 +233,8 @@ export const refusedApis: readonly RefusedApi[] = [
   {
     name: 'ConsumerGroupHeartbeat',
     key: 68,
-    // With version 1, franz-go could choose this protocol without being asked to.
     version: 0,
+    maxVersion: 1,
     advice: 'Set group.protocol to classic.',
     refuse: refuseFlexible({
       error: constant(int16, KafkaErrorCode.unsupportedVersion),

@@ -129,6 +129,12 @@ def use_wrong_password():
     return errors[0].name()
 
 
+def poll_with_consumer_protocol(topic):
+    consumer = Consumer({**LOGIN, "group.id": "python-new", "group.protocol": "consumer"})
+    consumer.subscribe([topic])
+    raise KafkaException(consumer.poll(20).error())
+
+
 def use_missing_features():
     topic = "python-admin"
     resource = ConfigResource("topic", topic)
@@ -139,6 +145,7 @@ def use_missing_features():
         lambda: await_all(admin.describe_configs([resource])),
         lambda: await_all(admin.delete_consumer_groups(["python-group"])),
         lambda: admin.describe_user_scram_credentials().result(),
+        lambda: poll_with_consumer_protocol(topic),
     ]
     return [get_outcome(action) for action in actions]
 
