@@ -8,7 +8,7 @@ export interface Refusal {
   readonly message: string
 }
 
-const { inputs, totalCharacters, sqlCharacters, inputsAtOnce, inputsPerSecond } = liveLimits
+const { inputs, sqlCharacters, inputsAtOnce, inputsPerSecond } = liveLimits
 /** The lab process adds the time to an input. */
 const timeCharacters = 20
 
@@ -25,10 +25,6 @@ const rateRefusal: Refusal = {
   status: 429,
   message: `A live run accepts ${inputsPerSecond} inputs per second. Send them more slowly.`,
 }
-export const totalRefusal: Refusal = {
-  status: 503,
-  message: `The live run ended because it can record only ${inputs} inputs with ${totalCharacters} characters in all.`,
-}
 
 function findSizeRefusal(input: UntimedInput, characters: number): Refusal | null {
   // Kafka's own limit on the size of a batch applies instead.
@@ -39,11 +35,22 @@ function findSizeRefusal(input: UntimedInput, characters: number): Refusal | nul
 }
 
 export class InputBudget {
+  /** The refusal that ends the run. */
+  readonly totalRefusal: Refusal
+  readonly #totalCharacters: number
   #lastClient = 0
   #count = 0
   #characters = 0
   #allowance: number = inputsAtOnce
   #refilledMs = performance.now()
+
+  constructor(totalCharacters: number = liveLimits.totalCharacters) {
+    this.#totalCharacters = totalCharacters
+    this.totalRefusal = {
+      status: 503,
+      message: `The live run ended because it can record only ${inputs} inputs with ${totalCharacters} characters in all.`,
+    }
+  }
 
   createClientId(): number {
     return ++this.#lastClient
@@ -63,6 +70,7 @@ export class InputBudget {
     if (this.#allowance < 1) return rateRefusal
     this.#allowance--
     this.#characters += characters
-    return ++this.#count <= inputs && this.#characters <= totalCharacters ? null : totalRefusal
+    const fits = ++this.#count <= inputs && this.#characters <= this.#totalCharacters
+    return fits ? null : this.totalRefusal
   }
 }

@@ -13,7 +13,7 @@ import {
 } from '../../app/model/protocol/live-types.ts'
 import type { ConnectionData } from '../../app/simulation/session/live/outside-connection.ts'
 import type { CredentialLog } from './credential-log.ts'
-import { InputBudget, type Refusal, totalRefusal } from './input-budget.ts'
+import { InputBudget, type Refusal } from './input-budget.ts'
 
 const tooManyConnectionsCode = '53300'
 export const connectionRefusal = `A connection was refused, because a live run accepts ${liveLimits.connections} at a time. Close some of them.`
@@ -23,6 +23,8 @@ export interface GatePorts {
   /** Tells the user something that does not belong in the recording. */
   notify(text: string): void
   stop(reason: string): void
+  /** Replaces the limit of a live run on the size of all inputs. */
+  readonly totalCharacters?: number
   readonly program?: {
     /** The run has refused or closed a connection, as it does during an outage. */
     onLostConnection(): void
@@ -59,7 +61,7 @@ export class InputGate {
   constructor(password: string, ports: GatePorts, credentials: CredentialLog, parent?: InputGate) {
     this.password = password
     this.#ports = ports
-    this.#budget = parent === undefined ? new InputBudget() : parent.#budget
+    this.#budget = parent === undefined ? new InputBudget(ports.totalCharacters) : parent.#budget
     this.credentials = credentials
   }
 
@@ -87,7 +89,7 @@ export class InputGate {
   ): Refusal | null {
     const input = this.credentials.admit(received)
     const refusal = this.#budget.admit(input)
-    if (refusal === totalRefusal) this.#ports.stop(refusal.message)
+    if (refusal === this.#budget.totalRefusal) this.#ports.stop(refusal.message)
     if (refusal !== null) return refusal
     // A notice would end the run of a program, so its report names the replacements instead.
     if (this.program === undefined)

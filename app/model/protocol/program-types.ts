@@ -17,6 +17,8 @@ export const programLimits = {
   /** If Orrery itself runs later than this, the computer is overloaded. */
   lagMs: 250,
   processes: 8,
+  /** Migrations can need more than a replay file holds, and a verdict does not need that file. */
+  totalCharacters: 16_000_000,
   /** The size of a streamed request to the program. */
   uploadBytes: 8 << 20,
   /** The time limit for a streamed request that the program sends. */

@@ -88,6 +88,7 @@ class ProgramTrial {
   readonly #ports: GatePorts = {
     send: (input, client) => this.#send(input, client),
     stop: () => this.#interrupt({ kind: 'full' }),
+    totalCharacters: programLimits.totalCharacters,
     notify: (message) => this.#interrupt({ kind: 'refused', message }),
   }
   readonly #redactor: RunRedactor
