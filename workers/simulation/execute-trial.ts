@@ -34,7 +34,6 @@ async function findSetup(runner: SimulationRunner, spec: RunSpec): Promise<Setup
   if (known !== undefined) return known
   const rehearsed = await runner.rehearse(spec)
   if (isRunProblem(rehearsed)) return rehearsed
-  if (runner.stopping) return stoppedProblem
   if (setups.size >= maxSetups) setups.delete(setups.keys().next().value!)
   return setups.set(key, { rehearsed, keepsMetrics: false }).get(key)!
 }

@@ -32,6 +32,8 @@ import { omitDatedMigrations } from './live/dated-migrations.ts'
 import { addInputExtensions } from './live/input-extensions.ts'
 import { locateMigrationError } from './locate-migration-error.ts'
 import type { SimulationThreadData } from './messages.ts'
+import type { Rehearsal } from './migration-finder.ts'
+import { MigrationFinder } from './migration-finder.ts'
 import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
 
 /**
@@ -91,6 +93,7 @@ export class SimulationRunner {
   /** Set while a live run accepts inputs. */
   onLiveCommand: ((command: LiveCommand) => void) | null = null
   #drain: (() => void) | null = null
+  readonly #migrations = new MigrationFinder()
 
   readonly files: Files
 
@@ -165,11 +168,18 @@ export class SimulationRunner {
     )
   }
 
-  /** Starts the services once without load to collect their migrations. */
-  async discoverMigrations(
+  discoverMigrations(
     parts: RunInputs,
     recording?: TraceRecordingSetup,
-  ): Promise<ServiceMigration[] | RunProblem> {
+  ): Promise<readonly ServiceMigration[] | RunProblem> {
+    return this.#migrations.find(parts, (inputs) => this.#startServices(inputs, recording))
+  }
+
+  /** Starts the services without load. */
+  async #startServices(
+    parts: RunInputs,
+    recording?: TraceRecordingSetup,
+  ): Promise<Rehearsal | RunProblem> {
     const rehearsal = this.#catchLabErrors(parts, () =>
       this.realm.api.startMigrationDiscovery(parts, recording),
     )
@@ -177,11 +187,15 @@ export class SimulationRunner {
     const { session, migrations } = rehearsal
     let steps = 0
     await this.#loop(session, () => session.ready || ++steps > rehearsalEvents)
-    const { problem, now } = session.sim
-    if (problem?.code !== 'boot') return migrations
+    const { problem, now, deployment } = session.sim
+    if (this.stopping) return { code: 'stopped', message: 'The run was stopped.' }
+    const hasInstance = (name: string) => deployment.service(name).replicas.length > 0
+    const isReady = session.ready && problem === null
+    const result = { migrations, hasStarted: (name: string) => isReady && hasInstance(name) }
+    if (problem?.code !== 'boot') return result
     // A rehearsal answers no queries and has no load or faults, so top-level code that waits for
     // another service can fail here and still succeed in the run. The run reports a real failure.
-    return now > 0 || problem.message.startsWith('CallError') ? migrations : problem
+    return now > 0 || problem.message.startsWith('CallError') ? result : problem
   }
 
   /** Restores the databases and creates a new run from the seed and faults. */
