@@ -23,7 +23,9 @@ def create_transfer():
         seen = db.execute("select 1 from transfers where request_id = %(id)s", transfer)
         if seen.fetchone():
             return {"id": transfer["id"]}, 201
-        source = db.execute("select cents from accounts where id = %(source)s", transfer)
+        source = db.execute(
+            "select cents from accounts where id = %(source)s", transfer
+        )
         if source.fetchone()[0] < transfer["cents"]:
             abort(422, "The balance is too low.")
         claim = db.execute(

@@ -10,7 +10,9 @@ migrate("""
     create table if not exists payments (
         id text primary key, account text not null, cents bigint not null
     );
-    create table if not exists balances (account text primary key, cents bigint not null)
+    create table if not exists balances (
+        account text primary key, cents bigint not null
+    )
 """)
 
 
@@ -28,7 +30,8 @@ def book(payment: dict[str, Any]) -> None:
         # The database adds the amount, so a concurrent payment is not overwritten.
         db.execute(
             """insert into balances values (%(account)s, %(cents)s)
-               on conflict (account) do update set cents = balances.cents + %(cents)s""",
+               on conflict (account)
+               do update set cents = balances.cents + %(cents)s""",
             payment,
         )
 

@@ -10,7 +10,9 @@ migrate("""
     create table if not exists payments (
         id text not null, account text not null, cents bigint not null
     );
-    create table if not exists balances (account text primary key, cents bigint not null)
+    create table if not exists balances (
+        account text primary key, cents bigint not null
+    )
 """)
 
 
@@ -18,10 +20,13 @@ def book(payment: dict[str, Any]) -> None:
     with pool.connection() as db:
         if db.execute("select 1 from payments where id = %(id)s", payment).fetchone():
             return
-        db.execute("insert into payments values (%(id)s, %(account)s, %(cents)s)", payment)
+        db.execute(
+            "insert into payments values (%(id)s, %(account)s, %(cents)s)", payment
+        )
         db.execute(
             """insert into balances values (%(account)s, %(cents)s)
-               on conflict (account) do update set cents = balances.cents + %(cents)s""",
+               on conflict (account)
+               do update set cents = balances.cents + %(cents)s""",
             payment,
         )
 
