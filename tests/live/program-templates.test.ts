@@ -274,7 +274,7 @@ describe.skipIf(!canRunPrograms)('the template api', { timeout: 400_000 }, () =>
     const lab = await createLab('api')
     const file = path.join(path.dirname(lab), 'bug.orrery')
     const report = await sweep(context, api('no-lock'), 'sweep', lab, '-o', file)
-    expect(report.verdict).toMatchObject({ failure: { check: 'the balances add up to 300' } })
+    expect(report.verdict).toMatchObject({ failure: { checkId: 'invariant-2' } })
     rmSync(lab, { recursive: true })
     const { out } = await runOrreryCli('replay', file, '--approve-code')
     expect(out).toMatch(/identical.*its query returned the row/s)

@@ -3,7 +3,7 @@ import { design, pool, serve, transaction } from './connections.mjs'
 
 await pool.query(`
   create table if not exists accounts (id text primary key, cents int);
-  create table if not exists transfers (request_id text);
+  create table if not exists transfers (request_id text, source text, target text, cents int);
   create table if not exists requests (id text primary key);
   insert into accounts select 'acct_' || n, 100 from generate_series(1, 3) n
   on conflict do nothing`)
@@ -11,7 +11,7 @@ await pool.query(`
 async function transfer(db, id, { source, target, cents }) {
   const claim = await db.query('insert into requests values ($1) on conflict do nothing', [id])
   if (claim.rowCount === 0 && design !== 'no-deduplication') return
-  await db.query('insert into transfers values ($1)', [id])
+  await db.query('insert into transfers values ($1, $2, $3, $4)', [id, source, target, cents])
   const lock = design === 'no-lock' ? '' : 'for update'
   const { rows } = await db.query(`select * from accounts order by id ${lock}`)
   if (rows.find((account) => account.id === source).cents < cents) {
