@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { LabDescription } from '../app/model/protocol/lab-description.ts'
 
 /** Increment this when {@link LabDescription} changes, to invalidate old cache files. */
-export const cacheVersion = 5
+export const cacheVersion = 6
 /** The cache is bounded because every edit to a lab adds an entry. */
 const maxCachedDescriptions = 300
 

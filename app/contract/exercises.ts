@@ -56,7 +56,7 @@ export const exerciseCodeSchema = z.object({
   /** The saved answer, which overrides `start`. */
   edits: files,
 })
-/** The starting code and the user's answer for an exercise that declares `editable`. */
+/** The starting code and the user's answer for an exercise. */
 export type ExerciseCode = z.infer<typeof exerciseCodeSchema>
 
 /** `stopRun` cancels grading. */
@@ -71,7 +71,7 @@ export const exerciseMethods = {
       seeds: z.int().min(1).max(1_000).optional(),
     }),
     result: z.object({ run: z.int() }),
-    says: 'Grades the user’s files on all runs of an exercise. For an exercise with `editable`, these are the files of its answer. `judged` reports the verdict, and `stopRun` cancels grading.',
+    says: 'Grades the user’s answer on all runs of an exercise. `judged` reports the verdict, and `stopRun` cancels grading.',
   },
   exerciseResults: {
     params: z.strictObject({ lab: labIdSchema }),

@@ -2,7 +2,7 @@
 
 /**
  * - `variant:naive` holds the edits of a variant.
- * - `exercise:tidy-outbox` holds the answer to an exercise that declares `editable`.
+ * - `exercise:tidy-outbox` holds the answer to an exercise.
  * - `experiment:naive/<key>` holds the draft of a note's experiment, which starts from a variant.
  *
  * An ID is a string, so it can be compared with `===` and used as a key.

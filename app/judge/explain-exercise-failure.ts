@@ -53,7 +53,7 @@ export function* explainFailure(
 function listOwnFiles({ outline, code }: ExerciseRuns, supplied: LabFileMap): string[] {
   const isNewModule = (file: string) => !(file in supplied || file in (code.reference ?? {}))
   return Object.keys({ ...supplied, ...code.answer }).filter(
-    (file) => outline.exercise.editable!.includes(file) || isNewModule(file),
+    (file) => outline.exercise.editable.includes(file) || isNewModule(file),
   )
 }
 

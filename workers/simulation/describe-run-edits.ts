@@ -53,7 +53,7 @@ function findStartingCode(
   { exercises }: LabDefinition,
 ): LabFileMap | undefined {
   const exercise = exercises.find((candidate) => candidate.id === id)
-  if (exercise?.editable === undefined) return undefined
+  if (exercise === undefined) return undefined
   try {
     const { start } = resolveExerciseEdits(lab.files, exercise)
     return resolveStartingCode(lab.files, { ...exercise, start }).files

@@ -54,7 +54,7 @@ function outlineExercise(realm: SimulationRealm, task: OutlineTask): ExerciseOut
   }
   const seeds = Object.entries(spec.scenarios).map(([id, { seed }]) => [id, { seed }])
   return {
-    exercise: toPlainExercise(addDefaultEditable(task.lab.files, found)),
+    exercise: addDefaultEditable(task.lab.files, toPlainExercise(found)),
     labChecks: checks.map(toPlainCheck),
     spec: { scenarios: Object.fromEntries(seeds) },
     folder,

@@ -79,7 +79,7 @@ export async function executeTrial(
 
 function drawFaults(task: TrialTask, inputs: RunInputs, session: RunSession): DefaultFault[] {
   const exercise = inputs.definition.exercises.find(({ id }) => id === task.exercise)!
-  const { editable = [] } = addDefaultEditable(task.lab.files, exercise)
+  const { editable } = addDefaultEditable(task.lab.files, exercise)
   const programs = Object.entries(inputs.services).filter(([, module]) =>
     [module, ...(module.program?.modules ?? [])].some(({ file }) => editable.includes(file)),
   )

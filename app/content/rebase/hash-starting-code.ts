@@ -2,7 +2,7 @@
 import { hashText } from '../../analysis/formats/text-hash.ts'
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import {
-  type ExerciseFileSpec,
+  type EditableExercise,
   resolveStartingCode,
 } from '../../simulation/judging/exercise/exercise-files.ts'
 import { normalizeCode } from './normalize-code.ts'
@@ -19,8 +19,8 @@ export function combineFileHashes(hashes: FileHashes): string {
 }
 
 /** Hashes the files that an exercise lets the learner edit. Throws if it does not match the lab. */
-export function hashStartingCode(lab: LabFileMap, exercise: ExerciseFileSpec): string {
+export function hashStartingCode(lab: LabFileMap, exercise: EditableExercise): string {
   const { files } = resolveStartingCode(lab, exercise)
-  const names = exercise.editable ?? Object.keys(files)
-  return combineFileHashes(Object.fromEntries(names.map((name) => [name, hashCode(files[name]!)])))
+  const hashes = exercise.editable.map((name) => [name, hashCode(files[name]!)])
+  return combineFileHashes(Object.fromEntries(hashes))
 }

@@ -1,6 +1,6 @@
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import {
-  type ExerciseFileSpec,
+  type EditableExercise,
   findReadOnlyViolation,
 } from '../../simulation/judging/exercise/exercise-files.ts'
 import { isSameCode } from './normalize-code.ts'
@@ -10,12 +10,12 @@ import { isSameCode } from './normalize-code.ts'
  * formatter or a later release can change.
  */
 export function omitRewordedCopies(
-  exercise: ExerciseFileSpec,
+  exercise: EditableExercise,
   starting: LabFileMap,
   code: LabFileMap,
 ): LabFileMap {
   if (findReadOnlyViolation(exercise, starting, code) === null) return code
   const isCopy = (file: string) =>
-    exercise.editable?.includes(file) === false && isSameCode(starting[file], code[file])
+    !exercise.editable.includes(file) && isSameCode(starting[file], code[file])
   return Object.fromEntries(Object.entries(code).filter(([file]) => !isCopy(file)))
 }

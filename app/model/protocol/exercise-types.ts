@@ -38,8 +38,8 @@ export interface ExerciseDescription
   /** Knob values that override those of the scenario. Absent if the exercise sets none. */
   readonly knobs?: Readonly<Record<string, number | string>>
   readonly seed?: number
-  /** The files that can be edited. Absent if the exercise does not restrict them. */
-  readonly editable?: readonly string[]
+  /** The files that can be edited. */
+  readonly editable: readonly string[]
   /** The edits that produce the starting code from the variant. */
   readonly start?: readonly Edit[]
   readonly check?: { readonly id: string; readonly name: string }

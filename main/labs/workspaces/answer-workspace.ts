@@ -28,7 +28,7 @@ import type { StartingPoint, Workspace } from './workspace.ts'
 
 type Exercise = Pick<LabDescription['exercises'][number], 'id' | 'variant' | 'editable' | 'start'>
 
-/** The user's answer to an exercise that declares `editable`, on top of its starting code. */
+/** The user's answer to an exercise, on top of its starting code. */
 export class AnswerWorkspace implements Workspace {
   readonly name: string
   readonly exercise: Exercise
@@ -94,7 +94,7 @@ export class AnswerWorkspace implements Workspace {
 
   beforeSave(file: string, text: string): void {
     if (this.isReadOnly(file)) {
-      const { id, editable = [] } = this.exercise
+      const { id, editable } = this.exercise
       throw createOrreryError(
         'invalid',
         `${file} was not saved because it is read-only in the exercise '${id}'. ` +
@@ -112,13 +112,13 @@ export class AnswerWorkspace implements Workspace {
 
   /** Returns the form in which a window receives the answer. */
   toExerciseCode(): ExerciseCode {
-    const { id, variant, editable = [] } = this.exercise
+    const { id, variant, editable } = this.exercise
     const start = selectStartFiles(this.#parent.lab.files.files, this.exercise, this.starting)
     return { exercise: id, variant, editable: [...editable], start, edits: this.#edits }
   }
 
   isReadOnly(file: string): boolean {
-    return Object.hasOwn(this.starting.files, file) && !this.exercise.editable?.includes(file)
+    return Object.hasOwn(this.starting.files, file) && !this.exercise.editable.includes(file)
   }
 }
 
@@ -150,7 +150,7 @@ async function listAnswerSubjects(parent: LabWorkspace): Promise<Exercise[]> {
   return [...(await parent.listExercises()), ...others]
 }
 
-/** Returns the answer to an exercise, or the lab's workspace if it has no separate one. */
+/** Returns the answer to an exercise, or the lab's workspace if there is no such exercise. */
 export async function openExerciseWorkspace(
   parent: LabWorkspace,
   id: string | undefined,
@@ -159,7 +159,7 @@ export async function openExerciseWorkspace(
   const exercise =
     describeAsExercise(parent, id) ??
     (await parent.listExercises()).find((candidate) => candidate.id === id)
-  return exercise?.editable === undefined ? parent : AnswerWorkspace.read(parent, exercise)
+  return exercise === undefined ? parent : AnswerWorkspace.read(parent, exercise)
 }
 
 /** Reads a lab's answers. The problems include each exercise whose starting code is invalid. */
@@ -169,7 +169,6 @@ export async function readAnswers(
   const answers: AnswerWorkspace[] = []
   const problems: string[] = []
   for (const exercise of await listAnswerSubjects(parent)) {
-    if (exercise.editable === undefined) continue
     try {
       answers.push(await AnswerWorkspace.read(parent, exercise))
     } catch (error) {

@@ -33,7 +33,7 @@ export interface WorkspaceState {
 
 type OpenWorkspaceState = WorkspaceState & { contents: LabContents }
 
-/** Returns undefined unless the exercise stores a separate answer. */
+/** Returns undefined if the exercise is unknown or its starting code is invalid. */
 export function findExerciseCode(
   contents: LabContents | null,
   exercise: string | null | undefined,

@@ -377,7 +377,7 @@ function useRelevantLine(
     const { contents, edits, variant } = labStore.get()
     const readFile = (file: string) => getVariantFileText(contents!, edits, variant, file)
     const location = exercise.hidesLocation
-      ? { file: exercise.editable![0]!, line: 1 }
+      ? { file: exercise.editable[0]!, line: 1 }
       : findLineToChange(solution.changes, readFile)
     if (location !== null) revealLine(location)
   }, [exercise, solution, isVisible])

@@ -24,7 +24,7 @@ export function LineLink({ file, line }: { file: string; line: number }) {
 }
 
 const listAnswerFiles = ({ exercise, attempt }: ExerciseState): string[] => [
-  ...(exercise.editable ?? []),
+  ...exercise.editable,
   ...Object.keys(attempt?.code ?? {}),
 ]
 
@@ -53,7 +53,7 @@ export function CodeWarnings({ state }: { state: ExerciseState }) {
 export function useShowsAttempt({ attempt, exercise }: ExerciseState): boolean {
   const spec = useRun((run) => run.spec)
   if (attempt === null || spec?.lab !== attempt.lab || spec.code === undefined) return false
-  if (exercise.editable !== undefined && spec.exercise !== exercise.id) return false
+  if (spec.exercise !== exercise.id) return false
   return Object.entries(attempt.code).every(([file, text]) => spec.code![file] === text)
 }
 

@@ -39,7 +39,7 @@ export function chooseFirstStep(
     ({ file, line }) => findLineSite(steps, file, line)!,
   )
   const own = steps.sites.filter(
-    (site) => site.function > 0 && (exercise.editable?.includes(site.file) ?? true),
+    (site) => site.function > 0 && exercise.editable.includes(site.file),
   )
   // A changed constant matters where it is used.
   const constants = changed.flatMap(({ operands }) =>

@@ -193,13 +193,7 @@ export function startFailedRun(attempt: GradingAttempt): RunRequest | null {
 
 /** Repeats only the start of a run that did not end, to show what the answer printed. */
 function startAbortedRun(attempt: GradingAttempt): void {
-  if (startFailedRun(attempt) === null) {
-    // A grader that was killed does not report its run, so the exercise's scenario stands in.
-    const exercises = labStore.get().contents?.summary.description?.exercises ?? []
-    const found = findExercise(exercises, attempt.exercise)
-    if (!found) return
-    startPresetRun({ ...found, variant: userVariant })
-  }
+  if (startFailedRun(attempt) === null) return
   const { spec } = runStore.state
   const unsubscribe = runStore.subscribe(() => {
     const { spec: current, runRequest, phase, reader, stallMessage } = runStore.state

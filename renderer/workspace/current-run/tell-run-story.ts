@@ -14,10 +14,10 @@ export function tellRunStory(run: RunState, witness: StoryWitness): Story {
   const { contents } = labStore.get()
   const { reader: trace, shapes, changes, cover } = run
   const { code = {}, variant, exercise } = run.runRequest!
-  const editable = contents?.summary.description?.exercises.find(({ id }) => id === exercise)
+  const answered = contents?.summary.description?.exercises.find(({ id }) => id === exercise)
   const readFile = (file: string) =>
     code[file] ?? (contents ? getVariantFileText(contents, code, variant, file) : undefined)
-  const ownFiles = editable?.editable ?? Object.keys(code)
+  const ownFiles = answered?.editable ?? Object.keys(code)
   const client = contents?.challenge && usersService
   const lastEvent = cover?.row
   return tellStory({ trace, shapes, changes, readFile, ownFiles, client, lastEvent }, witness)

@@ -3,7 +3,6 @@
 import { noInputs, selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { setComparedVariant, showLabFile, showVariant } from '../../base/store/displayed-code.ts'
-import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { findOpenLabScenario, isLabOpen, labStore } from '../../base/store/lab.ts'
 import {
@@ -154,16 +153,7 @@ export function setUpExercise(id: string): void {
     return
   }
   switchWorkspace()
-  if (exercise.editable !== undefined) {
-    showNotice(t('exercise.noStartingCode', { problem: contents.faults.join(' ') }))
-    return
-  }
-  const { edits } = labStore.get()
-  // The first edit of a built-in variant creates the user's copy from that variant.
-  const usesUserVariant = exercise.variant === patternVariantName || Object.keys(edits).length > 0
-  applyRunPreset({ ...exercise, variant: usesUserVariant ? userVariant : exercise.variant })
-  // In a custom lab, typing in the exercise's variant would change the lab instead of the answer.
-  if (contents.summary.own) copyVariantToUserEdits()
+  showNotice(t('exercise.noStartingCode', { problem: contents.faults.join(' ') }))
 }
 
 /** Returns from an answer to the user's edits of the lab, or to the scenario's variant. */

@@ -76,7 +76,7 @@ export function formatTask(terminal: Terminal, subject: ExerciseSubject): string
     ...(question === '' ? [] : [`Question: ${question}`]),
     ...(sectionTitle ? [`Read first: ${sectionTitle}`] : []),
     ...(exercise.incident ? [`Read first: ${exercise.incident.prerequisites.join(', ')}`] : []),
-    ...(editable ? [`Editable files: ${editable.join(', ')}`] : []),
+    `Editable files: ${editable.join(', ')}`,
   ]
   return [
     `${terminal.style('cyan', alias)}  ${title}${level ? terminal.style('dim', ` · ${level}`) : ''}`,

@@ -34,7 +34,7 @@ export async function createExerciseJudge(
   const code = exercise.start && { code: loadStartingCode(lab, exercise).overrides }
   const base: RunSpec = { lab, variant, scenario, knobs, seed, exercise: id, ...code }
   const judge = await ProgramJudge.create(context, base, program)
-  if (editable !== undefined && !editable.includes(`${program.service}.ts`))
+  if (!editable.includes(`${program.service}.ts`))
     throw new UsageError(
       `This exercise is about ${formatList(editable)}, so a program cannot solve it as ${program.service}.`,
     )

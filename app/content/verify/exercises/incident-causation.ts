@@ -22,7 +22,7 @@ function removeTrigger(lab: LabFiles, exercise: VerifiedExercise): LabFiles {
   const edited = Object.entries(applyExerciseEdits(environment, definition.withoutTrigger!))
   const files = { ...lab.files }
   for (const [file, text] of edited) {
-    if (spec.editable?.includes(file))
+    if (spec.editable.includes(file))
       throw new Error(`${file} is editable. Put the trigger in lab.ts or in a read-only file.`)
     files[file === 'lab.ts' ? `${folder}/lab.ts` : `${folder}/services/${file}`] = text
   }

@@ -102,7 +102,7 @@ const isRunnable = ({ error }: ExerciseVerdict): boolean =>
 function listMutants(exercise: VerifiedExercise, analyzer: SourceAnalyzer): Mutant[] {
   const { spec, definition, startingFiles } = exercise
   return exercise.solutions.flatMap((solution) => {
-    const files = new Set([...(spec.editable ?? []), ...solution.changedFiles])
+    const files = new Set([...spec.editable, ...solution.changedFiles])
     return [...files].flatMap((file) => {
       const startingText = startingFiles[file] ?? ''
       const text = solution.code[file] ?? startingText

@@ -17,7 +17,8 @@ export function describeExercise(
   labChecks: readonly PlainCheck[],
 ): ExerciseDescription {
   const { id, title, task, hint = '', scenario, variant = 'pattern', check } = exercise
-  const { knobs, seed, editable, start } = exercise
+  // The default of `editable` depends on the lab's files, so `addDefaultEditable` supplies it.
+  const { knobs, seed, editable = [], start } = exercise
   return omitUndefined({
     ...{ id, title, task, hint, scenario, variant, knobs, seed, editable, start },
     check: check && { id: getCheckId(check), name: check.name },

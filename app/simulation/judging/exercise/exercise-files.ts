@@ -17,6 +17,9 @@ import { PatchError } from './parse-patch.ts'
 /** The fields that determine an exercise's files. A lab's description also contains them. */
 export type ExerciseFileSpec = Pick<Exercise, 'id' | 'variant' | 'editable' | 'start'>
 
+/** An exercise whose `editable` has received its default. */
+export type EditableExercise = ExerciseFileSpec & { readonly editable: readonly string[] }
+
 /** The files that a learner receives. */
 export interface StartingCode {
   /** Every service file and module. */
@@ -50,7 +53,7 @@ export function resolveStartingCode(lab: LabFileMap, exercise: ExerciseFileSpec)
 /** Returns the part of the starting code that a window cannot take from the lab's variants. */
 export function selectStartFiles(
   lab: LabFileMap,
-  { id, editable = [] }: ExerciseFileSpec,
+  { id, editable }: EditableExercise,
   { files, overrides }: StartingCode,
 ): LabFileMap {
   if (hasOwnSystem(lab, id)) return files
@@ -86,11 +89,10 @@ const normalizeCopy = (text: string): string => text.replace(/\r\n/g, '\n').trim
 
 /** Returns a problem for the first submitted file that alters the environment, or null. */
 export function findReadOnlyViolation(
-  { editable }: ExerciseFileSpec,
+  { editable }: EditableExercise,
   starting: LabFileMap,
   submitted: LabFileMap,
 ): RunProblem | null {
-  if (editable === undefined) return null
   const isReadOnly = (file: string) => Object.hasOwn(starting, file) && !editable.includes(file)
   const explain = (file: string, text: string): string | null => {
     if (Object.hasOwn(starting, file)) {

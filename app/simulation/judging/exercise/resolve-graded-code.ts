@@ -10,6 +10,7 @@ import type { ExerciseSubmission } from '../../../model/protocol/exercise-types.
 import type { RunProblem } from '../../../model/protocol/run-types.ts'
 import {
   buildAnswerCode,
+  type EditableExercise,
   findReadOnlyViolation,
   getExerciseVariant,
   resolveStartingCode,
@@ -38,8 +39,8 @@ const hasSolution = (lab: LabFileMap, { id, solution }: PlainExercise): boolean 
 export function addDefaultEditable<Given extends PlainExercise>(
   lab: LabFileMap,
   exercise: Given,
-): Given {
-  if (exercise.editable !== undefined) return exercise
+): Given & EditableExercise {
+  if (exercise.editable !== undefined) return { ...exercise, editable: exercise.editable }
   const editable = Object.keys(resolveVariantFiles(lab, getExerciseVariant(lab, exercise)) ?? {})
   return { ...exercise, editable, ...(!hasSolution(lab, exercise) && { privateSolution: true }) }
 }
@@ -58,7 +59,7 @@ function assertHasSolution(lab: LabFileMap, exercise: PlainExercise): void {
 /** Returns a problem if the submission changes a read-only file or if the exercise is invalid. */
 export function resolveGradedCode(
   { lab, code }: ExerciseSubmission,
-  exercise: PlainExercise,
+  exercise: PlainExercise & EditableExercise,
 ): GradedCode | RunProblem {
   const variant = getExerciseVariant(lab.files, exercise)
   try {

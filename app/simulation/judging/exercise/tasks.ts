@@ -1,4 +1,5 @@
 /** The work that the plan of an exercise gives to lab processes, and its results, as plain data. */
+import type { EditableExercise } from './exercise-files.ts'
 import type { LabFiles, RunSpec } from '../../../model/protocol/run-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
 import type { FinishedRunOutcome } from '../run-outcome.ts'
@@ -14,7 +15,7 @@ export interface OutlineTask {
 }
 
 export interface ExerciseOutline {
-  readonly exercise: PlainExercise
+  readonly exercise: PlainExercise & EditableExercise
   readonly labChecks: readonly PlainCheck[]
   readonly spec: ScenarioSeeds
   /** The folder of the definition, for messages. */
