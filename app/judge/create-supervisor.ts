@@ -55,6 +55,9 @@ function gradeExercise(
       concurrency = Math.max(concurrency, Math.min(limit, 1 + Math.floor(remainingMs / minWorkMs)))
       return concurrency
     },
-    onProgress,
+    onProgress({ done, total, ...rest }) {
+      // The first step only reads the exercise, so it does not know the number of runs.
+      if (done > 0) onProgress?.({ ...rest, done: done - 1, total: total - 1 })
+    },
   })
 }

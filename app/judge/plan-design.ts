@@ -96,14 +96,17 @@ export function* planDesign(request: JudgingRequest, history: boolean): DesignPl
   } catch (error) {
     return { verdict: refuseDesign(request, error), requests: 0 }
   }
-  const held = new Set<string>()
+  /** For each name of a check, whether it has held in every run so far. */
+  const hasHeld = new Map<string, boolean>()
+  const listHeld = () => [...hasHeld.keys()].filter((name) => hasHeld.get(name))
   const judgeRuns: RunJudge = (planned) => {
     const plans = planned.map((one) => planDesignRun(design, one, history))
     const recordRun = (run: JudgedRun): boolean => {
-      if (!endsJudging(run)) for (const { name } of run.report.result.checks) held.add(name)
+      for (const { name, held } of run.report.result.checks)
+        hasHeld.set(name, held && hasHeld.get(name) !== false)
       return endsJudging(run)
     }
-    return mapSteps(planInOrder(plans, recordRun), (step) => ({ ...step, held: [...held] }))
+    return mapSteps(planInOrder(plans, recordRun), (step) => ({ ...step, held: listHeld() }))
   }
   const runs = yield* judgeTrials(design, planRuns(design, request), judgeRuns)
   if (!request.omitsRaceRuns && runs.every(({ status }) => status === 'passed')) {

@@ -6,7 +6,7 @@ import type { ExerciseSubmission, ExerciseVerdict } from '../model/protocol/exer
 import type { RunProblem } from '../model/protocol/run-types.ts'
 import { describeExercise } from '../simulation/judging/exercise/describe-exercise.ts'
 import { listHeldRequirements } from '../simulation/judging/exercise/exercise-report.ts'
-import { getExerciseTask } from '../simulation/judging/exercise/exercise-task.ts'
+import { type ExerciseTask, getExerciseTask } from '../simulation/judging/exercise/exercise-task.ts'
 import { isWarmUp, planGradingTrials } from '../simulation/judging/exercise/plan-grading-runs.ts'
 import { resolveGradedCode } from '../simulation/judging/exercise/resolve-graded-code.ts'
 import type { ExerciseOutline } from '../simulation/judging/exercise/tasks.ts'
@@ -46,25 +46,30 @@ export function* planExercise(submission: ExerciseSubmission): ExercisePlan<Exer
   const grader = new CaseGrader(runs, cases)
   const checks = labChecks.map((check) => ({ ...check, id: getCheckId(check), scenarios: null }))
   const task = getExerciseTask(describeExercise(exercise, labChecks), { checks })
-  return yield* mapSteps(planVerdict(runs, grader, cases), (step) => {
-    return { ...step, held: listHeldRequirements(task, grader.log.list()) }
-  })
+  return yield* planVerdict(runs, grader, cases, task)
 }
 
 function* planVerdict(
   runs: ExerciseRuns,
   grader: CaseGrader,
   cases: readonly ExerciseCase[],
+  task: ExerciseTask,
 ): ExercisePlan<ExerciseVerdict> {
   const { submission, outline, code } = runs
   const races = new RaceGrader(runs)
   let rejection: Rejection | null = null
   let explained: ExplainedFailure | undefined
   let error: RunProblem | null = null
+  const withProgress = <Outcome>(plan: ExercisePlan<Outcome>) =>
+    mapSteps(plan, (step) => {
+      const soFar = { trials: grader.log.list(rejection?.trial), failed: rejection?.failed ?? null }
+      return { ...step, held: listHeldRequirements(task, soFar) }
+    })
   try {
-    rejection = yield* gradeAll(runs, grader, races, cases)
+    rejection = yield* withProgress(gradeAll(runs, grader, races, cases))
     error = rejection && getRunAbortProblem({ error: rejection.failed.problem })
-    if (rejection && submission.explain) explained = yield* explainFailure(runs, rejection, cases)
+    if (rejection && submission.explain)
+      explained = yield* withProgress(explainFailure(runs, rejection, cases))
   } catch (thrown) {
     if (!(thrown instanceof GradingInterrupted)) throw thrown
     const { problem, settings } = thrown

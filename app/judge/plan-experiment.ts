@@ -169,6 +169,7 @@ export interface Judgment {
   readonly failedIn?: FurtherRun
   /** The note's own run with each code. */
   readonly runs: ExperimentRuns
+  readonly runCount: number
 }
 
 /** Equivalent code can shift the timing, on which a demonstration or a precondition depends. */
@@ -203,18 +204,27 @@ export function* planExperiment(
   goal: Goal & Pick<NoteSuggestion, 'furtherRuns'> & { readonly otherScenarios: readonly string[] },
   charts: readonly ChartDefinition[],
 ): ExperimentPlan<Judgment> {
-  const [suggested, original, attempt] = yield* planCodes(['suggested', 'original', 'attempt'])
-  const runs = { suggested: suggested!, original: original!, attempt: attempt! }
-  const shortfalls = listShortfalls(goal, runs, charts)
-  if (shortfalls.length > 0) return { shortfalls, runs }
   const others = goal.otherScenarios.map((scenario) => ({ scenario, faults: [] }))
   const furtherRuns = [...goal.furtherRuns, ...others]
+  let runs!: ExperimentRuns
+  let held: string[] = []
+  let runCount = 0
+  function* judgeOwnRun(): ExperimentPlan<Shortfall[]> {
+    const [suggested, original, attempt] = yield* planCodes(['suggested', 'original', 'attempt'])
+    runs = { suggested: suggested!, original: original!, attempt: attempt! }
+    // A `sometimes` check is a demonstration, and not a requirement.
+    held = runs.attempt.result.checks
+      .filter((check) => check.judged && check.held && check.kind !== 'sometimes')
+      .map(({ name }) => name)
+    return listShortfalls(goal, runs, charts)
+  }
   const plans = furtherRuns.map((run) => judgeFurtherRun(run, goal.furtherRuns.includes(run)))
-  const held = runs.attempt.result.checks.filter((it) => it.judged && it.held).map((it) => it.name)
-  const unmet = yield* mapSteps(
-    planInOrder(plans, (found) => found.length > 0),
-    (step) => ({ ...step, held }),
-  )
-  if (!unmet.at(-1)?.length) return { shortfalls, runs }
-  return { shortfalls: unmet.at(-1)!, failedIn: furtherRuns[unmet.length - 1]!, runs }
+  const judged = planInOrder([judgeOwnRun(), ...plans], (found) => found.length > 0)
+  const outcomes = yield* mapSteps(judged, (step) => {
+    runCount++
+    return { ...step, held }
+  })
+  const shortfalls = outcomes.at(-1)!
+  const failedIn = shortfalls.length > 0 ? furtherRuns[outcomes.length - 2] : undefined
+  return { shortfalls, ...(failedIn && { failedIn }), runs, runCount }
 }

@@ -4,6 +4,8 @@
  */
 
 import type { DesignRun } from '../design/challenge/design-run.ts'
+import { objectiveIds } from '../design/challenge/list-requirements.ts'
+import type { RequirementResult } from '../design/challenge/verdict-types.ts'
 import { planTest } from '../design/model/compile-model.ts'
 import {
   createExplainer,
@@ -46,7 +48,16 @@ function* planOwnDesign(
   })
   const hasError = ({ verdict }: Outcome) => verdict.error !== undefined
   const plans = selected.map((item) => planTrial(request, item))
-  const outcomes = yield* planInOrder(plans, hasError)
+  const offered = promises.filter(({ id, isOff }) => !isOff && !untested.has(id))
+  const finished: Outcome[] = []
+  const recordOutcome = (outcome: Outcome): boolean => {
+    finished.push(outcome)
+    return hasError(outcome)
+  }
+  const outcomes = yield* mapSteps(planInOrder(plans, recordOutcome), (step) => ({
+    ...step,
+    held: listHeldPromises(offered, finished),
+  }))
   const error = outcomes.find(hasError)?.verdict.error
   const explain = createExplainer(plan, promises, drawn)
   const results = promises.map((promise): TestedPromise => {
@@ -86,6 +97,23 @@ function* planTrial({ challenge, files }: ModelTestRequest, item: ModelTrial): D
   const { verdict, decisive, requests } = yield* mapSteps(planDesign(request, true), addTitle)
   const isKept = !verdict.passed || item.id === 'normal'
   return { ...item, verdict, requests, run: isKept ? decisive : undefined }
+}
+
+/** Returns the names of the promises that a probe has tested and that no failure can concern. */
+function listHeldPromises(
+  promises: readonly ModelPromise[],
+  outcomes: readonly Outcome[],
+): string[] {
+  const isDoubted = ({ id }: ModelPromise) =>
+    outcomes.some(({ objective, verdict }) => {
+      const failed = verdict.requirements.filter(({ status }) => status === 'failed')
+      // A lost zone can take the blame for any failure of its trial.
+      const isOwn = (item: RequirementResult) => id === 'zone' || objectiveIds.includes(item.id)
+      return failed.some((item) => item.id === id || (objective === id && isOwn(item)))
+    })
+  // The promises of two operations can have the same name.
+  const open = promises.filter((item) => isDoubted(item) || countProbes(item, outcomes) === 0)
+  return promises.map(({ name }) => name).filter((name) => !open.some((it) => it.name === name))
 }
 
 function countProbes({ id }: ModelPromise, outcomes: readonly Outcome[]): number {

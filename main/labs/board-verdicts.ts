@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { hashChallenge } from '../../app/design/challenge/hash-challenge.ts'
+import { selectJudgingFiles } from '../../app/design/challenge/hash-challenge.ts'
 import type { DesignVerdict } from '../../app/design/challenge/verdict-types.ts'
 import type { BoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import type { RunExplanation } from '../../app/design/diagnosis/explain-run.ts'
@@ -32,7 +32,9 @@ export async function judgeAndExplain(
 
 /** The order of the trials is left out, because any failure is a valid verdict. */
 function getFileName({ challenge, stage, practice, files }: BoardRequest): string {
-  const key = JSON.stringify([challenge.id, hashChallenge(challenge), stage, practice, files])
+  // `hashChallenge` parses every file, which would take most of the time of a stored verdict.
+  const rules = Object.entries(selectJudgingFiles(challenge)).sort(([a], [b]) => (a < b ? -1 : 1))
+  const key = JSON.stringify([challenge.id, rules, stage, practice, files])
   return `${hash('sha256', key)}.json`
 }
 

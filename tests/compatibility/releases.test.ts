@@ -135,16 +135,21 @@ test('the work of 0.9.0 is current work, and its provisional pass is labeled', a
   expect(solvedEarlier).toEqual(['store-key-atomically'])
 })
 
-test('an exercise without `editable` gets its own answer, and the earlier code remains', async () => {
+test('an exercise without `editable` gets an answer, and earlier code remains', async () => {
   const lab = 'my-response-time'
   const stored = readDataFolder('57951d8')
-  const solved = stored[`labs/${lab}/services/server.ts`]!.replace('concurrency: 1', 'concurrency: 2')
+  const solved = stored[`labs/${lab}/services/server.ts`]!.replace(
+    'concurrency: 1',
+    'concurrency: 2',
+  )
   // That release stored the answers to all exercises of a lab as its edits.
   const { client } = openDataFolder({ ...stored, [`workspace/${lab}/server.ts`]: solved })
   const { summary, workspaces, exerciseCode } = await client.openLab({ lab })
   const editable = ['gateway.ts', 'server.ts']
   expect(summary.description!.exercises[0]!.editable.toSorted()).toEqual(editable)
-  expect(exerciseCode).toContainEqual(expect.objectContaining({ exercise: 'two-at-once', edits: {} }))
+  expect(exerciseCode).toContainEqual(
+    expect.objectContaining({ exercise: 'two-at-once', edits: {} }),
+  )
   expect(workspaces).toEqual({ 'variant:pattern': { 'server.ts': solved } })
 })
 

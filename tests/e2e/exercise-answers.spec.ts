@@ -62,7 +62,7 @@ test('the user solves one exercise, and the others keep their own code', async (
     expect(await first.grade()).toContain('Shop crashes at')
     await expect(app.code.locator('.mark-value').first()).toBeVisible({ timeout: 60_000 })
     await expect(app.code.locator('.mark-line.fail')).toHaveCount(0)
-    expect(await first.listMarks()).toEqual(['Met', 'Not met', 'Not checked'])
+    expect(await first.listMarks()).toEqual(['Held so far', 'Not met', 'Held so far'])
   })
 
   await test.step('an answer with a new module is type-checked, compared, and graded', async () => {

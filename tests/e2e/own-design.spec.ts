@@ -15,7 +15,7 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
   const field = (name: string) => page.getByRole('textbox', { name, exact: true })
   const choose = (name: string) => page.getByRole('menuitem', { name }).click()
   const expectAccessible = async () => expect.soft(await findAxeViolations(page)).toEqual([])
-  const retry = page.locator('.model-promise', { hasText: 'A retry adds no second row' })
+  const retry = page.locator('.requirement-list > li', { hasText: 'A retry adds no second row' })
   const slowly = { timeout: 240_000 }
 
   await test.step('sentences become a board, and an unfinished model is not tested', async () => {
@@ -71,7 +71,7 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
 
   await test.step('a broken promise leads to its table', async () => {
     await button('Check').click()
-    await expect(retry).toHaveAttribute('data-status', 'broken', slowly)
+    await expect(retry).toHaveAttribute('data-state', 'failed', slowly)
     await expect(button('Show the history')).toBeVisible()
     await expectAccessible()
     await button('Indexes of order').click()

@@ -124,7 +124,7 @@ test('does not report an expected error that the code catches', async () => {
 })
 
 test('derives a checklist, and grades a warm-up in one run', async () => {
-  expect((await report(chargeLater)).states).toEqual(['held', 'failed', 'untested'])
+  expect((await report(chargeLater)).states).toEqual(['held', 'failed', 'held'])
   const { states, verdict } = await report(chargeLater, "level: 'warm-up'")
   expect([states, verdict.runs]).toEqual([['met'], 1])
 })
@@ -152,6 +152,14 @@ test.each([
   ['Fix it.', 'Fix it.', ''],
   ['What is wrong?', 'What is wrong?', ''],
 ])('splits the closing question from %j', (task, goal, question) => {
-  const exercise = { id: 'a', title: 'A', task, hint: '', scenario: 's', variant: 'pattern' }
+  const exercise = {
+    id: 'a',
+    title: 'A',
+    task,
+    hint: '',
+    scenario: 's',
+    variant: 'pattern',
+    editable: [],
+  }
   expect(getExerciseTask(exercise, { checks: [] })).toMatchObject({ goal, question })
 })

@@ -47,7 +47,7 @@ test('an exercise without editable lets the answer change every file of its vari
   const { lab: description, solutions = [] } = await supervisor.describe(lab)
   const files = resolveVariantFiles(lab.files, 'pattern')!
   expect(description!.exercises[1]!.editable).toEqual(Object.keys(files))
-  const [{ exercise, edits }] = solutions.slice(1)
+  const { exercise, edits } = solutions[1]!
   const code = applyExerciseEdits(files, edits)
   expect((await grade({ exercise, code, scope: 'declared-trials' })).solved).toBe(true)
 })

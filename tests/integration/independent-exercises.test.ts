@@ -199,7 +199,9 @@ test('writes, runs, and grades the starting code on the command line', async () 
   expect((await cli('--code', 'answer', '--no-fail-on-violation')).code).toBe(0)
   expect(await cli('--code', 'answer')).toMatchObject({
     code: 3,
-    out: expect.stringMatching(/✗ Each confirmed .*\(no verdict yet\).*injected.*observed/s),
+    out: expect.stringMatching(
+      /✗ Each confirmed .*\((held so far|not tested)\).*injected.*observed/s,
+    ),
   })
 
   writeFileSync(shop, createShop(chargeOrder))

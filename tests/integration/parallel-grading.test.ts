@@ -41,7 +41,7 @@ async function listExecutedRuns(spec: ExerciseSubmission): Promise<RunSpec[]> {
   commands.length = 0
   await shared.grade(spec).done
   return commands.flatMap((command) =>
-    'spec' in command && 'seed' in command.spec ? [command.spec] : [],
+    'spec' in command && 'seed' in command.spec ? [command.spec as RunSpec] : [],
   )
 }
 
@@ -94,10 +94,19 @@ test('runs the first seed of every trial before any second seed', async () => {
 test('reports what has held so far, and how many runs remain', async () => {
   const progress: JudgeProgress[] = []
   await shared.grade(submit('return 8 / 4'), (step) => progress.push(step)).done
-  expect(progress[1]).toMatchObject({ done: 1, held: [] })
-  expect(progress[2]!.held).toContain('Every result is 2.')
-  expect(progress[2]!.total).toBeGreaterThan(20)
+  expect(progress[0]).toMatchObject({ done: 0, held: [] })
+  expect(progress[1]!.held).toContain('Every result is 2.')
+  expect(progress[1]!.total).toBeGreaterThan(20)
   expect(progress.at(-1)!.total - progress.at(-1)!.done).toBe(1)
+})
+
+test('no longer reports a requirement as held once it has failed', async () => {
+  const progress: JudgeProgress[] = []
+  const answer = submit('return knob("step") < 3 ? 2 : 7')
+  await shared.grade(answer, (step) => progress.push(step)).done
+  const requirement = 'This also holds in other scenarios and under further faults.'
+  expect(progress.flatMap(({ held }) => held)).toContain(requirement)
+  expect(progress.at(-1)!.held).toEqual(['Every result is 2.'])
 })
 
 test('keeps the failed run for the window', async () => {

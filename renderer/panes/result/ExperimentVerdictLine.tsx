@@ -1,15 +1,16 @@
 import type { Shortfall } from '../../../app/judge/plan-experiment.ts'
 import { isRepair } from '../../../app/judge/plan-experiment.ts'
 import type { TrialProblem } from '../../../app/judge/plan-other-scenarios.ts'
+import { deriveExperimentVerdict } from '../../../app/judge/verdict.ts'
 import { getCheckResultLabel } from '../../../app/model/protocol/run-types.ts'
 import { toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
-import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import type { Suggestion } from '../../base/store/code-tab.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { explainCheck } from '../../workspace/current-run/check-labels.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
+import { VerdictStatus } from '../verdict/VerdictView.tsx'
 import { describeTotal, formatQuantity } from './lead-result.ts'
 import { TrialRow } from './OtherScenarios.tsx'
 import type { ExperimentVerdict } from './use-experiment-verdict.ts'
@@ -56,11 +57,7 @@ export function ExperimentVerdictLine(props: {
     ? t('tryIt.missingAwait', { file: forgottenAwait.file, line: String(forgottenAwait.line) })
     : first && describeShortfall(first, suggestion)
   return (
-    <>
-      <Icon
-        name={isOutdated ? 'clock' : isDone ? 'check' : verdict.isWithheld ? 'warning' : 'cross'}
-        size={14}
-      />
+    <VerdictStatus verdict={deriveExperimentVerdict(verdict)} isOutdated={isOutdated}>
       <span>
         {t(heading, { kind })}{' '}
         <span className="verdict-reason">
@@ -68,7 +65,7 @@ export function ExperimentVerdictLine(props: {
           {!verdict.isOfDisplayedRun && ` ${t('tryIt.ownRun')}`}
         </span>
       </span>
-    </>
+    </VerdictStatus>
   )
 }
 

@@ -1,6 +1,7 @@
 import type { FailedRequestGroup } from '../../../app/analysis/compare/failed-requests.ts'
 import type { NewException } from '../../../app/analysis/compare/new-exception.ts'
 import { invalidatesMeasurements } from '../../../app/judge/plan-experiment.ts'
+import { deriveExperimentVerdict, deriveProgressVerdict } from '../../../app/judge/verdict.ts'
 import { hasInputSettings } from '../../../app/model/protocol/input-settings.ts'
 import type { LiveResult } from '../../../app/model/protocol/live-types.ts'
 import type { RunResult } from '../../../app/model/protocol/run-types.ts'
@@ -22,6 +23,7 @@ import {
 } from '../../workspace/current-run/run-verdict.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { openInTrace } from '../../workspace/stepping/stepping-store.ts'
+import { HeldRequirements, VerdictStatus } from '../verdict/VerdictView.tsx'
 import { CheckFindings } from './CheckFindings.tsx'
 import { CopyRunFailure } from './CopyRunFailure.tsx'
 import { EditChanges, isSuggestedCode } from './EditChanges.tsx'
@@ -57,10 +59,11 @@ export function ResultSummary(props: {
   )
   const shown = omitsInputs ? withoutInputs : comparison
   const judged = useExperimentVerdict(experiment)
-  const verdict = judged === 'pending' || judged instanceof Error ? null : judged
+  const { verdict, problem, progress, cancel } = judged ?? {}
+  const checking = judged && !verdict && !problem ? deriveProgressVerdict(progress) : null
   const isDone = verdict?.isDone === true
   const hidesQuantity =
-    judged === 'pending' ||
+    checking !== null ||
     verdict?.forgottenAwait !== undefined ||
     verdict?.shortfalls.some(invalidatesMeasurements) === true
   const expectedFailures = verdict?.isOfDisplayedRun ? verdict.expectedFailures : []
@@ -69,27 +72,41 @@ export function ResultSummary(props: {
   )
   // A finished experiment leads with the quantity that its question asks about.
   const leadsWithChanges = isSuggested || (isDone && !exception)
-  const rejection = verdict?.isWithheld ? 'unevaluated' : 'failed'
   const isFailure = verdict ? !isDone : status === 'failed' || exception !== undefined
-  const shownStatus =
-    judged === 'pending' ? 'running' : verdict ? (isDone ? 'done' : rejection) : status
+  const experimentStatus = verdict ? deriveExperimentVerdict(verdict).status : 'inconclusive'
+  const shownStatus = checking ? 'running' : judged ? experimentStatus : status
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="edit-outcome" aria-label={t('editOutcome.title')} tabIndex={0}>
-      <p className="result-verdict" data-status={shownStatus} aria-live="polite">
-        {judged === 'pending' && t('tryIt.judging')}
+      <div className="result-verdict" data-status={shownStatus} aria-live="polite">
+        {checking && (
+          <VerdictStatus verdict={checking}>
+            <span className="grow">{t('tryIt.judging')}</span>
+            <Button weight="quiet" onClick={cancel}>
+              {t('own.cancel')}
+            </Button>
+          </VerdictStatus>
+        )}
         {verdict && experiment && (
           <ExperimentVerdictLine suggestion={experiment.suggestion} {...{ verdict, isOutdated }} />
         )}
-        {!verdict && judged !== 'pending' && (
+        {problem && (
+          <>
+            <Icon name="warning" size={14} />
+            <span>
+              {t('tryIt.noVerdict')} <span className="verdict-reason">{problem}</span>
+            </span>
+          </>
+        )}
+        {judged === null && (
           <>
             {isOutdated ? <Icon name="clock" size={14} /> : <VerdictIcon findings={findings} />}
             <span>{describeVerdict(status, result)}</span>
           </>
         )}
-      </p>
+      </div>
+      {checking && <HeldRequirements verdict={checking} />}
       {verdict && <FurtherRunRow verdict={verdict} />}
-      {judged instanceof Error && <p>{t('tryIt.notJudged', { reason: judged.message })}</p>}
       {result?.live?.divergence && <Divergence {...result.live.divergence} />}
       {leadsWithChanges && changes}
       {exception && <Exception {...exception} />}

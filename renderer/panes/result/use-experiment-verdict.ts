@@ -16,6 +16,8 @@ import { executePlan } from '../../../app/judge/execute-plan.ts'
 import type { ExperimentRun, Shortfall } from '../../../app/judge/plan-experiment.ts'
 import { isWithheld, planExperiment } from '../../../app/judge/plan-experiment.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
+import type { JudgeProgress } from '../../../app/model/protocol/task-types.ts'
+import { t } from '../../base/i18n/translate.ts'
 import type { Experiment } from '../../base/store/code-tab.ts'
 import { findDraft, getDraft } from '../../base/store/experiment-draft.ts'
 import { labStore } from '../../base/store/lab.ts'
@@ -38,6 +40,7 @@ export interface ExperimentVerdict {
   readonly isDone: boolean
   /** True if only a rename keeps the attempt from being judged. */
   readonly isWithheld: boolean
+  readonly runCount: number
   readonly shortfalls: readonly Shortfall[]
   /** The further run that has the shortfalls, unless they are those of the note's own run. */
   readonly failedIn: PlannedTrial | undefined
@@ -87,6 +90,7 @@ async function judge(
   displayed: RunRequest,
   charts: readonly ChartDefinition[],
   signal: AbortSignal,
+  onProgress: (progress: JudgeProgress) => void,
 ): Promise<ExperimentVerdict> {
   const { request, suggestion } = experiment
   const { variant, workspace, base, code = {} } = displayed
@@ -111,9 +115,10 @@ async function judge(
     withEdits(code),
   )
   const goal = { expected, furtherRuns, otherScenarios, quantity, isCost, limit, exact }
-  const { shortfalls, failedIn, runs } = await executePlan(planExperiment(goal, charts), {
+  const { shortfalls, failedIn, runs, runCount } = await executePlan(planExperiment(goal, charts), {
     // The signal stops the runs.
     start: (run) => ({ done: runCode(run), stop() {} }),
+    onProgress,
   }).done
   const given = [experiment.code, experiment.start?.code].map(withEdits)
   const [forgottenAwait] = await listForgottenAwaits(withEdits(code), given, findAwaits)
@@ -123,6 +128,7 @@ async function judge(
   return {
     isDone,
     isWithheld: shortfalls.length > 0 && shortfalls.every(isWithheld) && !forgottenAwait,
+    runCount,
     shortfalls,
     failedIn: failedIn && planFurtherRun(own, failedIn),
     forgottenAwait,
@@ -132,18 +138,23 @@ async function judge(
   }
 }
 
+/** Nothing is set before the first run starts. */
+interface Judging {
+  readonly progress?: JudgeProgress
+  /** Present during checking. */
+  readonly cancel?: () => void
+  readonly verdict?: ExperimentVerdict
+  /** Why the check ended without a verdict. */
+  readonly problem?: string
+}
+
 /** Returns null unless a completed run of the experiment's draft or suggestion is displayed. */
-export function useExperimentVerdict(
-  experiment: Experiment | undefined,
-): ExperimentVerdict | Error | 'pending' | null {
+export function useExperimentVerdict(experiment: Experiment | undefined): Judging | null {
   const request = useRun(({ isWaiting, refused, result, runRequest }) =>
     isWaiting || refused || !result || getRunVerdict(result) === 'aborted' ? null : runRequest,
   )
   const choice = useContext(ChartChoiceContext)
-  const [latest, setLatest] = useState<{
-    request: RunRequest
-    verdict: ExperimentVerdict | Error
-  }>()
+  const [latest, setLatest] = useState<Judging & { request: RunRequest }>()
   const isJudged =
     request !== null &&
     experiment?.suggestion.expected !== undefined &&
@@ -152,13 +163,22 @@ export function useExperimentVerdict(
   useEffect(() => {
     if (!isJudged) return
     const judging = new AbortController()
-    const show = (verdict: ExperimentVerdict | Error) => {
-      if (!judging.signal.aborted) setLatest({ request, verdict })
+    const show = (state: Judging) => {
+      if (!judging.signal.aborted) setLatest({ request, ...state })
+    }
+    const cancel = () => {
+      show({ problem: t('tryIt.canceled') })
+      judging.abort()
     }
     const charts = listExperimentCharts(labStore.get().contents!, choice)
-    judge(experiment, request, charts, judging.signal).then(show, show)
+    judge(experiment, request, charts, judging.signal, (progress) =>
+      show({ progress, cancel }),
+    ).then(
+      (verdict) => show({ verdict }),
+      ({ message }: Error) => show({ problem: t('tryIt.notJudged', { reason: message }) }),
+    )
     return () => judging.abort()
   }, [experiment, request, isJudged])
   if (!isJudged) return null
-  return latest?.request === request ? latest.verdict : 'pending'
+  return latest?.request === request ? latest : {}
 }

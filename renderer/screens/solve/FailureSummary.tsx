@@ -21,9 +21,8 @@ export function FailureSummary({ state }: { state: ExerciseState }) {
   const services = (state.exercise.system ?? state.contents.summary.description)?.services ?? []
   return (
     <section
-      className={
-        failure.isRenamed || failure.isInconclusive ? 'solve-failure withheld' : 'solve-failure'
-      }
+      className="solve-failure"
+      data-status={state.displayed?.status}
       aria-label={t('exercise.result')}
     >
       <h2>

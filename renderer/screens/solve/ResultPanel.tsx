@@ -1,4 +1,4 @@
-import type { ReactNode, Ref } from 'react'
+import type { Ref } from 'react'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -10,6 +10,7 @@ import { formatReproduction } from './describe-injection.ts'
 import { FailureSummary, OutdatedNote } from './FailureSummary.tsx'
 import { isBeingGraded, submitExercise } from './grading-store.ts'
 import { Markdown } from './Markdown.tsx'
+import { ResultFrame } from './ResultFrame.tsx'
 import { ClosingQuestion } from './Solution.tsx'
 import { StarProgress } from './Stars.tsx'
 import {
@@ -29,22 +30,24 @@ interface ResultProps {
 
 /** Shows the progress or the result of the latest submission below the editor. */
 export function ResultPanel(props: ResultProps) {
-  const { attempt, verdict, report } = props.state
+  const { attempt, verdict, report, displayed } = props.state
   if (attempt === null) return null
   if (isBeingGraded(attempt)) {
-    const { done = 0, total = 0 } = attempt.progress ?? {}
-    const left = Math.max(0, total - done)
-    return (
-      <Panel tone="busy" heading={t('exercise.checkingRun', { left })}>
-        <i className="busy-line" />
-      </Panel>
+    const heading = (
+      <>
+        <h2>{t('exercise.checking')}</h2>
+        <OutdatedNote state={props.state} />
+      </>
     )
+    return <ResultFrame verdict={displayed} heading={heading} />
   }
   if (verdict === null) {
     return (
-      <Panel tone="failed" heading={t('exercise.couldNotCheck')}>
-        <CodeText text={attempt.problem ?? ''} />
-      </Panel>
+      <ResultFrame verdict={null} heading={<h2>{t('exercise.couldNotCheck')}</h2>}>
+        <p className="solve-result-body">
+          <CodeText text={attempt.problem ?? ''} />
+        </p>
+      </ResultFrame>
     )
   }
   return report.failure ? <FailureSummary state={props.state} /> : <Success {...props} />
@@ -56,36 +59,6 @@ export function announceResult({ attempt, verdict, report: { failure } }: Exerci
   if (isBeingGraded(attempt)) return t('exercise.checking')
   if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
   return `${t('exercise.notSolved')} ${failure?.exception?.message ?? failure?.observed ?? attempt.problem}`
-}
-
-function Panel(props: {
-  tone: 'busy' | 'failed' | 'solved'
-  heading: ReactNode
-  actions?: ReactNode
-  aside?: ReactNode
-  children: ReactNode
-}) {
-  const { tone } = props
-  return (
-    <section
-      className={`solve-result ${tone}`}
-      aria-label={t('exercise.result')}
-      data-pane="result"
-    >
-      <header>
-        {tone !== 'busy' && <Icon name={tone === 'solved' ? 'check' : 'cross'} />}
-        <h2>{props.heading}</h2>
-        {props.actions}
-      </header>
-      <div className="solve-result-columns" hidden={!props.children}>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
-        <div className="solve-result-body" tabIndex={0}>
-          {props.children}
-        </div>
-        {props.aside}
-      </div>
-    </section>
-  )
 }
 
 /** A section of the task pane with the command that repeats the failed run. */
@@ -120,16 +93,19 @@ function Success({ state, solvedFigure, momentButton, showsDetails }: ResultProp
       )}
     </>
   )
-  const aside = showsDetails && <AnswerOutput state={state} />
+  const heading = <h2>{t('exercise.allRunsPassed', { runs: verdict!.runs })}</h2>
   return (
-    <Panel
-      tone="solved"
-      heading={t('exercise.allRunsPassed', { runs: verdict!.runs })}
-      actions={actions}
-      aside={aside}
-    >
-      {showsDetails && <SuccessDetails state={state} />}
-    </Panel>
+    <ResultFrame verdict={state.displayed} {...{ heading, actions }}>
+      {showsDetails && (
+        <>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
+          <div className="solve-result-body" tabIndex={0}>
+            <SuccessDetails state={state} />
+          </div>
+          <AnswerOutput state={state} />
+        </>
+      )}
+    </ResultFrame>
   )
 }
 

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { countRequirements } from '../../../app/judge/verdict.ts'
 import { getSymptom } from '../../../app/progress/study/incidents.ts'
 import { findSectionTitle } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
@@ -7,7 +8,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { showLessonHeading } from '../../panes/lesson/note-navigation.ts'
 import { revealIncidentFaults } from '../../workspace/current-run/hidden-faults.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
-import { Checklist, ConstraintList, TargetList } from './Checklist.tsx'
+import { Checklist, TargetList } from './Checklist.tsx'
 import { AnswerOutput } from './CodeFeedback.tsx'
 import { FailureSummary } from './FailureSummary.tsx'
 import { Debrief } from './incident/Debrief.tsx'
@@ -33,11 +34,13 @@ export function TaskPane(props: {
   children?: ReactNode
 }) {
   const { state, children } = props
-  const { contents, exercise, task, report, verdict, results, program } = state
+  const { contents, exercise, task, report, verdict, displayed, results, program } = state
   const goal = program?.contract.goal ?? task.goal
   const hint = program?.contract.hint ?? exercise.hint
   const { incident } = exercise
-  const { checklist, constraints, targets, failure } = report
+  const { constraints, targets, failure } = report
+  // The verdict also lists the constraints that failed. The others can be mere assumptions.
+  const checklist = displayed?.requirements ?? report.checklist
   const body = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (verdict === null) return
@@ -49,8 +52,8 @@ export function TaskPane(props: {
   }, [verdict])
   const summary = props.showsFailure && failure?.injected && <FailureSummary state={state} />
   const isInChecklist = !failure?.exception && checklist.some((item) => item.state === 'failed')
-  const met = checklist.filter((item) => item.state === 'met').length
-  const untested = checklist.filter((item) => item.state === 'untested').length
+  const counts = countRequirements(checklist)
+  const hasOpenItems = counts.held + counts.untested > 0
   return (
     <section
       className="solve-task col"
@@ -69,26 +72,22 @@ export function TaskPane(props: {
         {props.offersLanguages && <LanguageChoice program={program} />}
         <h2>
           {t('exercise.requirements')}
-          {verdict?.trials && (
-            <span
-              className={
-                failure && !failure.isRenamed && !failure.isInconclusive ? 'num failed' : 'num'
-              }
-            >
-              {untested > 0
-                ? t('exercise.untestedCount', {
-                    met,
-                    untested,
-                    failed: checklist.length - met - untested,
-                  })
-                : t('exercise.metCount', { met, all: checklist.length })}
+          {verdict && verdict.runs > 0 && (
+            <span className={displayed?.status === 'failed' ? 'num failed' : 'num'}>
+              {hasOpenItems
+                ? Object.entries(counts)
+                    .flatMap(([state, count]) =>
+                      count ? t('verdict.count', { state, count }) : [],
+                    )
+                    .join(', ')
+                : t('exercise.metCount', { met: counts.met, all: checklist.length })}
             </span>
           )}
         </h2>
         {!isInChecklist && summary}
         <Checklist items={checklist} failure={isInChecklist && summary} />
-        {failure?.injected && !failure.isRenamed && untested > 0 && (
-          <p className="solve-section">{t('exercise.stoppedEarly')}</p>
+        {failure?.injected && !failure.isRenamed && hasOpenItems && (
+          <p className="solve-section">{t('exercise.stoppedEarly', counts)}</p>
         )}
         {props.showsSuccess && verdict?.solved && (
           <div className="solve-success">
@@ -108,9 +107,9 @@ export function TaskPane(props: {
             <Hints id={`${contents.summary.id}/${exercise.id}`} hints={incident.hints} />
           )}
           {constraints.length > 0 && (
-            <details open={constraints.some((item) => item.state === 'failed')}>
+            <details>
               <summary>{t('exercise.constraints', { count: constraints.length })}</summary>
-              <ConstraintList items={constraints} />
+              <Markdown text={constraints.map(({ text }) => `- ${text}`).join('\n')} />
             </details>
           )}
           {!incident && hint !== '' && (

@@ -3,17 +3,22 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { ExerciseResult } from '../../../app/contract/exercises.ts'
+import {
+  deriveExerciseVerdict,
+  deriveProgramVerdict,
+  deriveProgressVerdict,
+  type Verdict,
+} from '../../../app/judge/verdict.ts'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
 import {
   createExerciseReport,
   type ExerciseReport,
-  type ReportedRequirement,
 } from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import {
   type ExerciseTask,
   getExerciseTask,
+  type TaskRequirement,
 } from '../../../app/simulation/judging/exercise/exercise-task.ts'
-import type { ProgramReport } from '../../../app/simulation/judging/exercise/program-report.ts'
 import { useStore } from '../../create-store.ts'
 import { useIsUnexplainedIncident } from '../../workspace/current-run/hidden-faults.ts'
 import {
@@ -21,6 +26,7 @@ import {
   type GradingAttempt,
   type GradingOutcome,
   gradingStore,
+  isBeingGraded,
 } from './grading-store.ts'
 import { concealFaults } from './incident/conceal-faults.ts'
 import type { ProgramState } from './program/use-program.ts'
@@ -35,6 +41,8 @@ export interface ExerciseState {
   readonly attempt: GradingAttempt | null
   readonly verdict: GradingOutcome | null
   readonly report: ExerciseReport
+  /** What the learner is told about the attempt or the program, also during checking. */
+  readonly displayed: Verdict<TaskRequirement> | null
   /** True for an incident until its debrief. `report` then omits the injected faults. */
   readonly hidesFaults: boolean
   readonly solution: LoadedSolution | null
@@ -60,12 +68,22 @@ export function useExerciseState(
   const hidesFaults = useIsUnexplainedIncident(exercise.id)
   const derived = useMemo(() => {
     const complete = createExerciseReport(description!, exercise, verdict)
-    const report = hidesFaults ? concealFaults(complete) : complete
     return {
       task: getExerciseTask(exercise, description!),
-      report: programReport ? markRequirements(report, programReport) : report,
+      report: hidesFaults ? concealFaults(complete) : complete,
     }
-  }, [description, exercise, verdict, programReport, hidesFaults])
+  }, [description, exercise, verdict, hidesFaults])
+  const deriveVerdict = (): Verdict<TaskRequirement> | null => {
+    const { checklist } = derived.task
+    if (programReport) return deriveProgramVerdict(programReport)
+    if (check?.kind === 'running')
+      return deriveProgressVerdict(
+        { done: check.finished, total: check.total, held: [] },
+        checklist,
+      )
+    if (attempt && isBeingGraded(attempt)) return deriveProgressVerdict(attempt.progress, checklist)
+    return verdict && deriveExerciseVerdict(verdict, derived.report)
+  }
   const solution = useSolution(lab, exercise.id)
   const { results, isSolvedEarlier } = useExerciseResults(
     lab,
@@ -82,18 +100,7 @@ export function useExerciseState(
     isSolvedEarlier,
     program,
     hidesFaults,
+    displayed: deriveVerdict(),
     ...derived,
-  }
-}
-
-function markRequirements(report: ExerciseReport, { requirements }: ProgramReport): ExerciseReport {
-  const mark = (item: ReportedRequirement): ReportedRequirement => ({
-    ...item,
-    state: requirements.find(({ text }) => text === item.text)?.state ?? 'untested',
-  })
-  return {
-    ...report,
-    checklist: report.checklist.map(mark),
-    constraints: report.constraints.map(mark),
   }
 }

@@ -1,11 +1,12 @@
 import { useEffect, useMemo } from 'react'
 import { checkModel } from '../../../app/design/model/check-model.ts'
 import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
-import type { JudgeProgress } from '../../../app/model/protocol/task-types.ts'
+import { deriveProgressVerdict, type Verdict } from '../../../app/judge/verdict.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
+import { describeProgress, VerdictProgress } from '../../panes/verdict/VerdictView.tsx'
 import { BoardSection } from './BoardSection.tsx'
 import { DesignMenu } from './DesignMenu.tsx'
 import type { HeadingProps } from './drawing/Heading.tsx'
@@ -47,16 +48,13 @@ function usePublishedModel(
   }, [lab, title])
 }
 
-function describeProgress(progress: JudgeProgress | null | undefined): HeadingProps {
-  const { done, total, title = t('model.testing') } = progress ?? {}
+function describeChecking(verdict: Verdict): HeadingProps {
   return {
     kind: t('model.test'),
-    context: progress
-      ? t('model.progress', { done: progress.done, total: progress.total })
-      : t('model.testScope'),
-    caption: title,
+    context: describeProgress(verdict) || t('model.testScope'),
+    caption: verdict.currentRun ?? t('model.testing'),
     isBusy: true,
-    action: <progress aria-label={t('model.testing')} value={done} max={total} />,
+    action: <VerdictProgress verdict={verdict} />,
   }
 }
 
@@ -73,7 +71,7 @@ export function OwnDesignScreen({ state, model }: { state: StageState; model: Sy
   usePublishedModel(state, model.name)
   useStoredTest(state)
   const describeState = (): HeadingProps | undefined => {
-    if (isJudging) return describeProgress(progress)
+    if (isJudging) return describeChecking(deriveProgressVerdict(progress))
     if (problem) {
       const caption =
         model.operations.length > 0

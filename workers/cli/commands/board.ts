@@ -10,10 +10,12 @@ import type { ModelTestRequest } from '../../../app/design/model/test-types.ts'
 import { boardFile, formatBoard, parseBoard } from '../../../app/design/whiteboard/parse-board.ts'
 import { testModel } from '../../../app/judge/plan-own-design.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
+import type { JudgeProgress } from '../../../app/model/protocol/task-types.ts'
 import { countJudgingProcesses } from '../../count-judging-processes.ts'
 import { readChallenges } from '../../read-challenges.ts'
 import type { BoardArgs } from '../args/board.ts'
 import { UsageError } from '../args/usage-error.ts'
+import { formatProgress } from '../output/format-verdict.ts'
 import { formatPromiseReport, summarizeModelTest } from '../output/promise-report.ts'
 import { formatProblemLine } from '../output/run-report.ts'
 import { cliCommandPrefix } from '../program-name.ts'
@@ -76,14 +78,14 @@ async function testFolder(
     terminal.printError(terminal.style('red', formatProblemLine(error.problem)))
     return 1
   }
-  let progress = 'Testing …'
-  const end = terminal.progress(() => progress, json ? 'never' : 'once')
+  let progress: JudgeProgress | null = null
+  const end = terminal.progress(() => formatProgress('Testing', progress), json ? 'never' : 'once')
   const group = new DesignRunGroup(context.supervisor)
   const done = testModel(request, {
     run: group.run,
     processes: countJudgingProcesses(),
-    onProgress({ done, total }) {
-      progress = `Testing … trial ${done + 1} of ${total}`
+    onProgress: (latest) => {
+      progress = latest
     },
   })
   context.setActiveJob({ id: 0, stop: () => group.stop(), done })

@@ -1,6 +1,7 @@
 /** Formats the task of an exercise and the verdict on an answer. */
 
 import type { CodeWarning } from '../../../app/analysis/advice/code-warnings.ts'
+import { deriveExerciseVerdict, type Verdict } from '../../../app/judge/verdict.ts'
 import {
   type ExerciseDescription,
   type ExerciseVerdict,
@@ -14,13 +15,14 @@ import {
   type InjectedFault,
   type ReportedFailure,
   type ReportedTarget,
-  type RequirementState,
 } from '../../../app/simulation/judging/exercise/exercise-report.ts'
 import {
   findSectionTitle,
   getExerciseTask,
 } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
+import { formatSection, formatText } from './format-text.ts'
+import { formatRequirement, formatStatus } from './format-verdict.ts'
 import { formatRerunCommand } from './run-report.ts'
 import { formatStorySection } from './story-report.ts'
 import { groupDigits, wrapText } from './table.ts'
@@ -31,23 +33,6 @@ export interface ExerciseSubject {
   readonly description: LabDescription
   readonly exercise: ExerciseDescription
 }
-
-/** Wraps each line of a text separately, and indents its continuation to the end of `prefix`. */
-export function formatText(terminal: Terminal, prefix: string, text: string): string[] {
-  const indent = ' '.repeat(prefix.length)
-  const lines = text.split('\n').flatMap((line) => {
-    const bullet = line.startsWith('- ') ? '  ' : ''
-    const [first = '', ...rest] = wrapText(line, terminal.width - prefix.length - bullet.length)
-    return [first, ...rest.map((next) => bullet + next)]
-  })
-  return lines.map((line, index) => ((index === 0 ? prefix : indent) + line).trimEnd())
-}
-
-export const formatSection = (
-  terminal: Terminal,
-  heading: string,
-  lines: readonly string[],
-): string[] => (lines.length === 0 ? [] : ['', `  ${terminal.style('bold', heading)}`, ...lines])
 
 function formatTarget({ title, unit, value, atMost, atLeast }: ReportedTarget): string {
   const withUnit = (number: number) => `${number} ${unit}`.trim()
@@ -119,33 +104,28 @@ export function formatDebrief(terminal: Terminal, { incident }: ExerciseDescript
   ]
 }
 
-const marks = { met: '✓', failed: '✗', untested: '·' } as const
-const markStyles = { met: 'green', failed: 'red', untested: 'dim' } as const
-
-export function formatMarked(terminal: Terminal, state: RequirementState, text: string): string[] {
-  const label = state === 'untested' ? `${text} (no verdict yet)` : text
-  const lines = formatText(terminal, `  ${marks[state]} `, label)
-  return lines.map((line) => terminal.style(markStyles[state], line))
+export function formatExerciseStatus(
+  terminal: Terminal,
+  { id, alias = id, title }: ExerciseDescription,
+  { status, runs }: Verdict,
+): string {
+  const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
+  if (status !== 'passed') return `${formatStatus(terminal, status)}   ${name}`
+  return `${formatStatus(terminal, status, 'solved')}   ${name} (${pluralize(runs, 'run')} passed)`
 }
 
 /** `code` is the folder of the answer, and `answer` is the model answer to the closing question. */
-export function formatVerdict(
+export function formatExerciseVerdict(
   terminal: Terminal,
   { lab, description, exercise }: ExerciseSubject,
   verdict: ExerciseVerdict,
   { code, answer, warnings }: { code: string; answer: string; warnings: readonly CodeWarning[] },
 ): string[] {
-  const { solved, runs, failed, error, waived, variant } = verdict
-  const { id, alias = id, title, success } = exercise
-  const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
-  const pass = terminal.style('green', '✓ solved')
-  const rejection =
-    failed?.isRenamed || isInconclusive(verdict)
-      ? terminal.style('yellow', '? no verdict')
-      : terminal.style('red', '✗ failed')
-  const head = solved
-    ? `${pass}   ${name} (${pluralize(runs, 'run')} passed)`
-    : `${rejection}   ${name}`
+  const { solved, failed, error, waived, variant } = verdict
+  const { id, alias = id, success } = exercise
+  const report = createExerciseReport(description, exercise, verdict)
+  const derived = deriveExerciseVerdict(verdict, report)
+  const head = formatExerciseStatus(terminal, exercise, derived)
   const advice = formatSection(
     terminal,
     'Warnings',
@@ -156,17 +136,11 @@ export function formatVerdict(
   if (isInconclusive(verdict))
     return [head, ...formatText(terminal, '  ', error!.message), ...advice]
   if (error !== null) return [head, ...advice]
-  const report = createExerciseReport(description, exercise, verdict)
-  const failedConstraints = report.constraints.filter(({ state }) => state === 'failed')
+  const targets = report.targets.map((target) => ({ ...target, text: formatTarget(target) }))
   const lines = [
     head,
     ...formatHeadline(terminal, report.failure),
-    ...[...report.checklist, ...failedConstraints].flatMap(({ state, text }) =>
-      formatMarked(terminal, state, text),
-    ),
-    ...report.targets.flatMap((target) =>
-      formatMarked(terminal, target.state, formatTarget(target)),
-    ),
+    ...[...derived.requirements, ...targets].flatMap((item) => formatRequirement(terminal, item)),
   ]
   if (failed !== null && report.failure !== null) {
     const command = formatRerunCommand({ lab, variant, exercise: alias, ...failed }, { code })

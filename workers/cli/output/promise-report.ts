@@ -1,9 +1,13 @@
 /** Formats the result of `board test`. */
+
 import { listModelPromises } from '../../../app/design/model/model-promises.ts'
 import { chooseHint } from '../../../app/design/model/promise-texts.ts'
 import type { ModelTestResult } from '../../../app/design/model/test-types.ts'
 import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
+import { countRequirements, deriveOwnDesignVerdict } from '../../../app/judge/verdict.ts'
+import { pluralize } from '../../../app/model/trace/text/format-value.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
+import { formatRequirement } from './format-verdict.ts'
 
 /** Returns the output of `--json`. */
 export function summarizeModelTest({ name }: SystemModel, result: ModelTestResult): object {
@@ -25,27 +29,32 @@ function describeLoad({ declaredRate, normalRate, peakRate }: ModelTestResult['s
 export function formatPromiseReport(
   terminal: CliCommandContext['terminal'],
   model: SystemModel,
-  { promises, gaps, scale, warnings }: ModelTestResult,
+  result: ModelTestResult,
 ): string[] {
+  const { gaps, scale, warnings } = result
+  const { requirements } = deriveOwnDesignVerdict(result)
   const offered = listModelPromises(model)
   const groups = offered.map(({ operation, rule }) =>
     rule
       ? 'Rules'
       : (model.operations.find(({ id }) => id === operation)?.name ?? 'The whole system'),
   )
-  const lines = promises.flatMap(({ name, status, probes, reason, breach }, index) => {
-    const hint = chooseHint(offered[index]!, reason)
+  const lines = requirements.flatMap((item, index) => {
+    const { text, state, probes, reason, breach } = item
     const heading = groups[index] === groups[index - 1] ? [] : ['', groups[index]!]
-    if (status === 'untested') return [...heading, `  – ${name}`, `    Not tested. ${reason}`]
-    if (breach === undefined) {
-      const count = `Held in ${probes} ${probes === 1 ? 'probe' : 'probes'}.`
-      return [...heading, `  ${terminal.style('green', '✓')} ${name} ${count}`]
+    const details = breach && [
+      `${breach.title}: ${reason}`,
+      breach.verdict.bottleneck ?? [],
+      `Hint: ${chooseHint(offered[index]!, reason)}`,
+    ]
+    const described = {
+      state,
+      text: state === 'met' ? `${text} Held in ${pluralize(probes, 'probe')}.` : text,
+      reason: details?.flat().join('\n') ?? reason,
     }
-    const details = [`${breach.title}: ${reason}`, breach.verdict.bottleneck ?? [], `Hint: ${hint}`]
-    const indented = details.flat().map((line) => `    ${line}`)
-    return [...heading, `  ${terminal.style('red', '✗')} ${name}`, ...indented]
+    return [...heading, ...formatRequirement(terminal, described)]
   })
-  const count = (status: string) => promises.filter((item) => item.status === status).length
+  const { met, failed, untested } = countRequirements(requirements)
   return [
     model.name,
     `Tested with ${describeLoad(scale)}.`,
@@ -54,6 +63,6 @@ export function formatPromiseReport(
     ...(gaps.length > 0 ? ['', 'Not tested', ...gaps.map(({ message }) => `  – ${message}`)] : []),
     '',
     ...warnings.map(({ message }) => `Warning: ${message}`),
-    `At ${scale.normalRate} requests per second: ${count('held')} held, ${count('broken')} broken, ${count('untested')} not tested`,
+    `At ${scale.normalRate} requests per second: ${met} held, ${failed} broken, ${untested} not tested`,
   ]
 }

@@ -1,7 +1,8 @@
 /** Formats the verdict on an outside program. */
 
+import { deriveProgramVerdict, programStatuses } from '../../../app/judge/verdict.ts'
 import type { OmittedCheck, ProgramOutputLine } from '../../../app/model/protocol/program-types.ts'
-import { formatTime, pluralize } from '../../../app/model/trace/text/format-value.ts'
+import { formatTime } from '../../../app/model/trace/text/format-value.ts'
 import { capitalize, toSentence } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import type {
   ProgramReport,
@@ -10,13 +11,10 @@ import type {
 import { listProgramVariables } from '../../live/program/list-program-variables.ts'
 import type { OutsideProgram } from '../../live/program/run-program-trial.ts'
 import { RunRedactor } from '../../live/redaction/run-redactor.ts'
-import {
-  type ExerciseSubject,
-  formatMarked,
-  formatSection,
-  formatText,
-} from '../output/exercise-report.ts'
+import { type ExerciseSubject, formatExerciseStatus } from '../output/exercise-report.ts'
 import { formatFaultForTerminal } from '../output/format-fault.ts'
+import { formatSection, formatText } from '../output/format-text.ts'
+import { formatRequirement, formatStatus } from '../output/format-verdict.ts'
 import { escapeControlCharacters } from '../output/input-report.ts'
 import { formatStorySection } from '../output/story-report.ts'
 import type { Terminal } from '../output/terminal.ts'
@@ -83,9 +81,7 @@ export function reportProgramVerdict(
 }
 
 export function formatResultLabel(terminal: Terminal, result: ProgramVerdict['result']): string {
-  if (result === 'passed') return terminal.style('green', '✓ passed')
-  if (result === 'failed') return terminal.style('red', '✗ failed')
-  return terminal.style('yellow', '○ no verdict')
+  return formatStatus(terminal, programStatuses[result])
 }
 
 /** Shows the lines up to the first crash or exit and a few after it, or else the last ones. */
@@ -112,18 +108,17 @@ export function formatProgramReport(
   answer: string,
 ): string[] {
   const { verdict, trials, decisiveTrial, story } = report
-  const { id, alias = id, title, success, question } = exercise
-  const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
-  const requirements = report.requirements.flatMap(({ state, text }) =>
-    formatMarked(terminal, state, text),
-  )
-  const omitted = formatOmittedChecks(terminal, report.omittedChecks)
+  const { success, question } = exercise
+  const derived = deriveProgramVerdict(report)
+  const summary = [
+    formatExerciseStatus(terminal, exercise, derived),
+    ...derived.requirements.flatMap((item) => formatRequirement(terminal, item)),
+    ...formatOmittedChecks(terminal, report.omittedChecks),
+  ]
   if (verdict.result === 'passed') {
     const notes = [success, question && answer && `${question}\n${answer}`]
     return [
-      `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(trials.length, 'run')} passed)`,
-      ...requirements,
-      ...omitted,
+      ...summary,
       ...notes.flatMap((note) => (note ? ['', ...formatText(terminal, '  ', note)] : [])),
       '',
     ]
@@ -138,9 +133,7 @@ export function formatProgramReport(
     formatSection(terminal, heading, formatText(terminal, '  ', text))
   const heading = verdict.result === 'failed' ? 'What was observed' : 'Why there is no verdict'
   return [
-    `${formatResultLabel(terminal, verdict.result)}   ${name}`,
-    ...requirements,
-    ...omitted,
+    ...summary,
     ...section('What was injected', conditions.join('\n')),
     ...section(heading, explainVerdict(verdict)),
     ...(story === null ? [] : formatStorySection(terminal, story)),

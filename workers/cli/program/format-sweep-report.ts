@@ -2,8 +2,9 @@
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
 import { capitalize } from '../../../app/simulation/judging/exercise/exercise-task.ts'
-import { formatMarked, formatSection, formatText } from '../output/exercise-report.ts'
 import { formatFaultForTerminal } from '../output/format-fault.ts'
+import { formatSection, formatText } from '../output/format-text.ts'
+import { formatRequirement } from '../output/format-verdict.ts'
 import { formatStorySection } from '../output/story-report.ts'
 import type { Terminal } from '../output/terminal.ts'
 import type { ProgramSweepReport } from './create-sweep-report.ts'
@@ -40,7 +41,9 @@ export function formatSweepReport(terminal: Terminal, report: ProgramSweepReport
     return [
       '',
       `${label}   ${pluralize(passed, 'run')} met every requirement`,
-      ...report.requirements.flatMap((name) => formatMarked(terminal, 'met', capitalize(name))),
+      ...report.requirements.flatMap((name) =>
+        formatRequirement(terminal, { text: capitalize(name), state: 'met' }),
+      ),
       ...formatOmittedChecks(terminal, report.omittedChecks),
       ...notTried,
     ]

@@ -16,17 +16,17 @@ import type { ExerciseTask } from './exercise-task.ts'
 import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
 
-export type RequirementState = 'met' | 'failed' | 'untested'
+type ReportedState = 'met' | 'failed' | 'untested'
 
 export interface ReportedRequirement extends TaskRequirement {
-  readonly state: RequirementState
+  readonly state: ReportedState
   /** True if it is untested, although it held in the runs before the failure. */
   readonly hasHeldSoFar?: boolean
 }
 
 export interface ReportedTarget extends Omit<ExerciseTargetMeasurement, 'value'> {
   readonly value: number | null
-  readonly state: RequirementState
+  readonly state: ReportedState
 }
 
 /** Faults that differ only in the message that they affect are reported once, with their number. */
@@ -133,7 +133,7 @@ export function coversTrial(
 
 function findViolated(
   all: readonly TaskRequirement[],
-  { failed, trials = [] }: ExerciseVerdict,
+  { failed, trials = [] }: Pick<ExerciseVerdict, 'failed' | 'trials'>,
 ): TaskRequirement[] {
   const trial = trials.find(({ state }) => state === 'failed')
   if (failed?.checkId === undefined || failed.isRenamed || trial === undefined) return []
@@ -163,10 +163,15 @@ function judgeRequirement(
 }
 
 /** Returns the texts of the requirements that have held in the runs so far. */
-export function listHeldRequirements(task: ExerciseTask, trials: readonly GradedTrial[]): string[] {
+export function listHeldRequirements(
+  task: ExerciseTask,
+  soFar: Pick<ExerciseVerdict, 'failed' | 'trials'>,
+): string[] {
   const all = [...task.checklist, ...task.constraints]
+  const violated = findViolated(all, soFar)
   const hasHeld = (item: TaskRequirement) =>
-    judgeRequirement(item, all, { trials, solved: false }) !== 'untested'
+    !violated.includes(item) &&
+    judgeRequirement(item, all, { ...soFar, solved: false }) !== 'untested'
   return all.filter(hasHeld).map(({ text }) => text)
 }
 

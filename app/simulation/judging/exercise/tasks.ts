@@ -1,9 +1,10 @@
 /** The work that the plan of an exercise gives to lab processes, and its results, as plain data. */
-import type { EditableExercise } from './exercise-files.ts'
+
 import type { LabFiles, RunSpec } from '../../../model/protocol/run-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
 import type { FinishedRunOutcome } from '../run-outcome.ts'
 import type { DefaultFault } from './draw-default-faults.ts'
+import type { EditableExercise } from './exercise-files.ts'
 import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 import type { ScenarioSeeds } from './plan-grading-runs.ts'
 

@@ -7,7 +7,6 @@ import { toSentence } from '../../../../app/simulation/judging/exercise/exercise
 import type { ProgramReport } from '../../../../app/simulation/judging/exercise/program-report.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
-import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { panesStore, showRunView } from '../../../base/store/visible-panes.ts'
@@ -16,12 +15,12 @@ import { openReplay } from '../../../workspace/replay/open-replay.ts'
 import { formatFaultDescription } from '../../../workspace/run-settings/fault-descriptions.ts'
 import { selectEvent } from '../../../workspace/stepping/stepping-store.ts'
 import { Markdown } from '../Markdown.tsx'
+import { ResultFrame } from '../ResultFrame.tsx'
 import { ClosingQuestion } from '../Solution.tsx'
 import type { ExerciseState } from '../use-exercise-state.ts'
 import type { ProgramState } from './use-program.ts'
 
 type Check = StarterStatus['check']
-type Tone = 'busy' | 'failed' | 'solved' | 'withheld'
 
 interface ResultProps<Shown extends Check> {
   readonly state: ExerciseState
@@ -29,54 +28,34 @@ interface ResultProps<Shown extends Check> {
   readonly check: Shown
 }
 
-const icons = { failed: 'cross', solved: 'check', withheld: 'warning' } as const
-
 export const hasStarted = ({ verdict }: ProgramReport): boolean =>
   verdict.result !== 'withheld' || verdict.cause !== 'start'
 
 export function ProgramResult({ check, ...props }: ResultProps<Check>) {
-  if (check.kind === 'finished') return <Verdict {...props} check={check} />
-  const heading =
+  if (check.kind === 'finished') return <FinishedCheck {...props} check={check} />
+  const title =
     check.kind === 'running'
-      ? t('program.running', { finished: check.finished, total: check.total })
+      ? t('program.running')
       : check.kind === 'unreadable'
         ? t('program.unreadable', { file: check.file })
         : t(check.kind === 'none' ? 'program.noResult' : 'program.interrupted')
+  return <ResultFrame verdict={props.state.displayed} heading={<Heading title={title} />} />
+}
+
+function Heading({ title, details }: { title: ReactNode; details?: ReactNode }) {
   return (
-    <Panel tone="busy" heading={heading}>
-      {check.kind === 'running' && <i className="busy-line" />}
-    </Panel>
+    <div className="grow" role="status">
+      <h2>{title}</h2>
+      {details && <p className="solve-conditions">{details}</p>}
+    </div>
   )
 }
 
-function Panel(props: {
-  tone: Tone
-  heading: ReactNode
-  details?: ReactNode
-  action?: ReactNode
-  children: ReactNode
-}) {
-  const { tone } = props
-  return (
-    <section
-      className={`solve-result ${tone}`}
-      aria-label={t('exercise.result')}
-      data-pane="result"
-    >
-      <header>
-        {tone !== 'busy' && <Icon name={icons[tone]} />}
-        <div className="grow" role="status">
-          <h2>{props.heading}</h2>
-          {props.details && <p className="solve-conditions">{props.details}</p>}
-        </div>
-        {props.action}
-      </header>
-      <div className="solve-result-columns">{props.children}</div>
-    </section>
-  )
-}
-
-function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: 'finished' }>>) {
+function FinishedCheck({
+  state,
+  program,
+  check,
+}: ResultProps<Extract<Check, { kind: 'finished' }>>) {
   const { report, hasReplay } = check
   const { verdict, trials, decisiveTrial, story, omittedChecks } = report
   const { exercise, task, solution, contents } = state
@@ -100,9 +79,6 @@ function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: '
   const checkedAt = t('program.checkedAt', { at: new Date(check.at) })
   const isAboutOneRun = verdict.result !== 'passed' && hasStarted(report)
   const details = isAboutOneRun ? [checkedAt, ...conditions] : [checkedAt]
-  const tone = ({ passed: 'solved', failed: 'failed', withheld: 'withheld' } as const)[
-    verdict.result
-  ]
   const heading =
     verdict.result === 'failed' ? (
       <StoryCaption
@@ -123,11 +99,10 @@ function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: '
     </Button>
   )
   return (
-    <Panel
-      tone={tone}
-      heading={heading}
-      details={<CodeText text={details.join(' ')} />}
-      action={action}
+    <ResultFrame
+      verdict={state.displayed}
+      heading={<Heading title={heading} details={<CodeText text={details.join(' ')} />} />}
+      actions={action}
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="solve-result-body" tabIndex={0}>
@@ -155,7 +130,7 @@ function Verdict({ state, program, check }: ResultProps<Extract<Check, { kind: '
       {(story === null || report.output.length > 0) && (
         <Output key={check.at} lines={report.output} />
       )}
-    </Panel>
+    </ResultFrame>
   )
 }
 

@@ -14,7 +14,7 @@ import { boardStore, getBoardKit } from './board-store.ts'
 import { challengeStore, findJudgedDesign, useSelectedStage } from './challenge-store.ts'
 import { analyzeBoard, analyzeCode, type Design, isSameData } from './design.ts'
 
-export interface Verdict {
+export interface StageResult {
   readonly result: DesignResult
   /** The submitted design, or null if its code is no longer available. */
   readonly design: Design | null
@@ -34,7 +34,7 @@ export interface StageState {
   /** The results of all stages in this mode, oldest first. */
   readonly results: readonly DesignResult[]
   /** The latest verdict on the stage. It is null during a submission. */
-  readonly verdict: Verdict | null
+  readonly verdict: StageResult | null
   readonly isJudging: boolean
   /** Present in an interview, which has no open lab and stores its own results. */
   readonly interview?: {
@@ -92,7 +92,7 @@ export function useStageState(
   }, [contents, challenge, id, spec, stage, kit, board, references, edits, progress, isJudging])
 }
 
-export function toVerdict(result: DesignResult, current: Design): Verdict {
+export function toVerdict(result: DesignResult, current: Design): StageResult {
   if (current.mode === 'board') {
     if (!result.board) return { result, design: null, isCurrent: false }
     const isCurrent = isSameData(omitDrawing(result.board), omitDrawing(current.board))
@@ -107,5 +107,5 @@ export function toVerdict(result: DesignResult, current: Design): Verdict {
   }
 }
 
-export const getJudgedFiles = ({ result, design }: Verdict): DesignFiles | undefined =>
+export const getJudgedFiles = ({ result, design }: StageResult): DesignFiles | undefined =>
   design?.mode === 'code' ? design.files : result.files

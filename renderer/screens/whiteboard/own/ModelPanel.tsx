@@ -55,7 +55,7 @@ export function ModelPanel(props: {
         <Operations view={view} />
       </fieldset>
       <Rules view={view} />
-      <Promises view={view} test={test} />
+      <Promises view={view} test={test} isJudging={state.isJudging} />
       {test?.result.warnings.map((warning) => (
         <p key={warning.message} className="caveat">
           <b>{t('challenge.warning')}</b> <CodeText text={warning.message} />{' '}

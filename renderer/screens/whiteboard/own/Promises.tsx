@@ -8,15 +8,21 @@ import {
 import { chooseHint } from '../../../../app/design/model/promise-texts.ts'
 import type { Breach } from '../../../../app/design/model/test-types.ts'
 import { modelLimits } from '../../../../app/design/vocabulary/model-types.ts'
+import {
+  countRequirements,
+  deriveOwnDesignVerdict,
+  deriveProgressVerdict,
+  type VerdictRequirement,
+} from '../../../../app/judge/verdict.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
-import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { catalogueStore } from '../../../base/store/catalog.ts'
 import { getLabTitle } from '../../../base/store/chapters.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { useStore } from '../../../create-store.ts'
+import { RequirementList } from '../../../panes/verdict/VerdictView.tsx'
 import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
-import { showFailingMoment } from '../model/challenge-store.ts'
+import { challengeStore, showFailingMoment } from '../model/challenge-store.ts'
 import { applyBoardNames } from '../model/label-machine.ts'
 import { viewStore } from '../model/view-store.ts'
 import { NumberBlank, TextButton } from './blanks.tsx'
@@ -32,25 +38,47 @@ interface PromisesProps {
 }
 
 const rulesGroup = 'rules'
-const statusIcons = { held: 'check', broken: 'cross', untested: 'minus' } as const
 
 const findResult = (test: DesignTest | null, { id, isOff }: ModelPromise) =>
   isOff ? undefined : test?.result.promises.find((item) => item.id === id)
 
+type ListedPromise = ModelPromise & VerdictRequirement
+
+/** Gives each promise of the current model its state in the latest test or in the current one. */
+function useListedPromises({ view, test }: PromisesProps, isJudging: boolean): ListedPromise[] {
+  const progress = useStore(challengeStore, ({ submission }) => submission?.progress)
+  const promises = useMemo(() => listModelPromises(view.model), [view.model])
+  const { requirements } = test
+    ? deriveOwnDesignVerdict(test.result)
+    : deriveProgressVerdict(
+        isJudging ? progress : null,
+        promises.map(({ id, name }) => ({ id, text: name })),
+      )
+  return promises.map((promise) => {
+    const found = promise.isOff ? undefined : requirements.find(({ id }) => id === promise.id)
+    return { ...promise, text: promise.name, state: found?.state ?? 'untested' }
+  })
+}
+
 /** Broken and untested promises come first, and the others are grouped by their operation. */
-export function Promises({ view, test }: PromisesProps) {
+export function Promises({ view, test, isJudging }: PromisesProps & { isJudging: boolean }) {
   const { model } = view
-  const promises = useMemo(() => listModelPromises(model), [model])
+  const promises = useListedPromises({ view, test }, isJudging)
   const open = useStore(openOperationStore, ({ id }) => id) ?? model.operations[0]?.id
   const unmet = ['broken', 'untested'].flatMap((status) =>
     promises.filter((promise) => findResult(test, promise)?.status === status),
   )
-  const renderList = (items: readonly ModelPromise[]) => (
-    <ul>
-      {items.map((promise) => (
-        <PromiseItem key={promise.id} view={view} test={test} promise={promise} />
-      ))}
-    </ul>
+  const isSelected = ({ id, isOff }: ModelPromise) => !isOff && id === test?.selected?.id
+  const renderList = (items: readonly ListedPromise[]) => (
+    <RequirementList requirements={items} isEmphasized={isSelected}>
+      {(promise) => (
+        <PromiseItem
+          key={promise.id}
+          {...{ view, test, promise }}
+          isSelected={isSelected(promise)}
+        />
+      )}
+    </RequirementList>
   )
   const hasSteps = promises.length > 0
   const groups = [
@@ -64,7 +92,7 @@ export function Promises({ view, test }: PromisesProps) {
         <h3>{t('model.promises')}</h3>
       </header>
       {!hasSteps && <small>{t('model.noPromises')}</small>}
-      {hasSteps && !test && <small>{t('model.resultLifetime')}</small>}
+      {hasSteps && !test && !isJudging && <small>{t('model.resultLifetime')}</small>}
       {test?.isCurrent === false && <p className="caveat">{t('model.outdated')}</p>}
       {test?.isCurrent && <p className="dim">{describeTestResult(test.result)}</p>}
       {test?.isCurrent && test.platformVersion && !hasCurrentRules(test.platformVersion) && (
@@ -86,7 +114,7 @@ export function Promises({ view, test }: PromisesProps) {
       {groups.map(({ id, name }) => {
         const all = promises.filter(({ operation, rule }) => (rule ? rulesGroup : operation) === id)
         const items = all.filter((promise) => !unmet.includes(promise))
-        const held = all.filter((promise) => findResult(test, promise)?.status === 'held').length
+        const { met, held } = countRequirements(all)
         const count = all.filter(({ isOff }) => !isOff).length
         return (
           items.length > 0 && (
@@ -94,7 +122,9 @@ export function Promises({ view, test }: PromisesProps) {
               <summary>
                 {name}{' '}
                 <small className="model-count">
-                  {t(test ? 'model.heldCount' : 'model.promiseCount', { held, count })}
+                  {held > 0
+                    ? t('model.heldSoFarCount', { held, count })
+                    : t(test ? 'model.heldCount' : 'model.promiseCount', { held: met, count })}
                 </small>
               </summary>
               {renderList(items)}
@@ -106,13 +136,13 @@ export function Promises({ view, test }: PromisesProps) {
   )
 }
 
-function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPromise }) {
-  const { id, isOff, withinMs } = promise
+function PromiseItem(props: PromisesProps & { promise: ListedPromise; isSelected: boolean }) {
+  const { view, test, promise, isSelected } = props
+  const { id, isOff, withinMs, state } = promise
   const result = findResult(test, promise)
-  const { status = 'untested', breach } = result ?? {}
-  const isSelected = result !== undefined && result === test?.selected
+  const breach = result?.breach
   const isDrawn = useStore(viewStore, ({ tab }) => tab === 'result') && isSelected
-  const item = useRef<HTMLLIElement>(null)
+  const item = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (isSelected) requestAnimationFrame(() => item.current?.scrollIntoView({ block: 'nearest' }))
   }, [isSelected])
@@ -126,17 +156,13 @@ function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPr
     />
   )
   return (
-    <li ref={item} className="model-promise" data-status={status} data-selected={isSelected}>
-      <Icon name={statusIcons[status]} size={14} />
-      <p>
-        {status === 'broken' && <span className="hidden-text">{t('model.broken')} </span>}
-        {describePromise(promise, limit)}
-      </p>
+    <div ref={item} className="model-promise">
+      <p>{describePromise(promise, limit)}</p>
       {result?.reason && !breach && (
         <small>
           <CodeText
             text={
-              status === 'broken'
+              state === 'failed'
                 ? applyBoardNames(test?.design, result.reason)
                 : t('model.untested', { reason: result.reason })
             }
@@ -147,7 +173,10 @@ function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPr
         <BreachLinks view={view} test={test} promise={promise} breach={breach} />
       )}
       <div className="model-links">
-        {!result && <small>{t(isOff ? 'model.turnedOff' : 'model.noResult')}</small>}
+        {state === 'held' && <small>{t('requirementStates.held')}</small>}
+        {!result && state !== 'held' && (
+          <small>{t(isOff ? 'model.turnedOff' : 'model.noResult')}</small>
+        )}
         {result?.status === 'held' && <small>{t('model.held', { probes: result.probes })}</small>}
         {test && result?.breach && !isDrawn && (
           <TextButton onClick={() => showBreach(test, result)}>{t('model.showBreach')}</TextButton>
@@ -156,7 +185,7 @@ function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPr
           {t(isOff ? 'model.turnOn' : 'model.turnOff')}
         </TextButton>
       </div>
-    </li>
+    </div>
   )
 }
 

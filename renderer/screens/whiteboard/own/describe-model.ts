@@ -1,9 +1,11 @@
 /** Words the verbs, problems, promises, and test results of a model in the user's language. */
+
 import type { ReactNode } from 'react'
 import type { ModelProblem } from '../../../../app/design/model/check-model.ts'
 import type { ModelPromise } from '../../../../app/design/model/model-promises.ts'
 import type { ModelTestResult } from '../../../../app/design/model/test-types.ts'
 import { type Verb, verbGroups } from '../../../../app/design/vocabulary/model-types.ts'
+import { countRequirements, deriveOwnDesignVerdict } from '../../../../app/judge/verdict.ts'
 import { t } from '../../../base/i18n/translate.ts'
 
 export const listVerbOptions = (): { value: Verb; label: string; about: string }[] =>
@@ -17,16 +19,11 @@ export const describeModelProblem = ({ code, values }: ModelProblem): string =>
 export const describePromise = ({ kind, values }: ModelPromise, limit: ReactNode): ReactNode =>
   t.rich(`modelPromise.${kind}`, { ...values, limit: () => limit })
 
-export function describeTestResult({ error, promises, gaps, scale }: ModelTestResult): string {
+export function describeTestResult(result: ModelTestResult): string {
+  const { error, gaps, scale } = result
   if (error) return error.message
-  const count = (wanted: string): number =>
-    promises.filter(({ status }) => status === wanted).length
+  const { met, failed, untested } = countRequirements(deriveOwnDesignVerdict(result).requirements)
   const isScaledDown = String(scale.normalRate < Math.round(scale.declaredRate))
-  const counts = t('model.summary', {
-    held: count('held'),
-    broken: count('broken'),
-    untested: count('untested'),
-    gaps: gaps.length,
-  })
+  const counts = t('model.summary', { held: met, broken: failed, untested, gaps: gaps.length })
   return `${t('model.testedLoad', { ...scale, isScaledDown })} ${counts}`
 }

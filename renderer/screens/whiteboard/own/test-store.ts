@@ -21,7 +21,7 @@ import { closePopover, findOperation, select } from '../editing/board-actions.ts
 import { boardStore, getBoardKit } from '../model/board-store.ts'
 import { trackSubmission } from '../model/challenge-store.ts'
 import { analyzeBoard, analyzeCode, type Design, isSameData } from '../model/design.ts'
-import type { StageState, Verdict } from '../model/use-stage-state.ts'
+import type { StageResult, StageState } from '../model/use-stage-state.ts'
 import { viewStore } from '../model/view-store.ts'
 import { describeModelProblem, describeTestResult } from './describe-model.ts'
 import { revealProblem } from './model-view.ts'
@@ -94,7 +94,7 @@ export function toBreachVerdict({
   design,
   isCurrent,
   hasSameModel,
-}: DesignTest): Verdict | null {
+}: DesignTest): StageResult | null {
   if (!selected?.breach) return null
   const { verdict, measurements, failure } = selected.breach
   const run = { at, designHash: hashDesign(files), measurements, failure }

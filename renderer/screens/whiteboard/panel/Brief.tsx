@@ -176,9 +176,7 @@ function Need(props: { isMet: boolean; warning?: string | false; children: React
     <li data-status={isMet ? 'passed' : warning ? 'failed' : undefined}>
       <Icon name={isMet ? 'check' : warning ? 'warning' : 'minus'} />
       <div>
-        {isMet && (
-          <span className="hidden-text">{t('challenge.status', { status: 'passed' })} </span>
-        )}
+        {isMet && <span className="hidden-text">{t('requirementStates.met')}: </span>}
         {children}
         {!isMet && warning && <strong>{warning}</strong>}
       </div>

@@ -1,6 +1,7 @@
 import type { DesignResult } from '../../../../app/contract/challenges.ts'
 import { hasCurrentRules } from '../../../../app/design/challenge/challenge-revision.ts'
 import { findFirstFailure } from '../../../../app/design/diagnosis/list-violations.ts'
+import { deriveProgressVerdict, deriveStageVerdict } from '../../../../app/judge/verdict.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
@@ -8,6 +9,11 @@ import { t } from '../../../base/i18n/translate.ts'
 import { revealSourceLocation } from '../../../base/store/editor-position.ts'
 import { userVariant } from '../../../base/store/variant-files.ts'
 import { useStore } from '../../../create-store.ts'
+import {
+  HeldRequirements,
+  RequirementList,
+  VerdictStatus,
+} from '../../../panes/verdict/VerdictView.tsx'
 import { showCodeBackups } from '../../../workspace/backups/code-backups.ts'
 import { replaceBoard } from '../model/board-store.ts'
 import { challengeStore, findEarlierPassVersion } from '../model/challenge-store.ts'
@@ -16,45 +22,37 @@ import { joinUnits } from '../model/describe-parts.ts'
 import type { Design } from '../model/design.ts'
 import { applyBoardNames, formatMachineName } from '../model/label-machine.ts'
 import { listCautions } from '../model/list-cautions.ts'
-import { getJudgedFiles, type StageState, type Verdict } from '../model/use-stage-state.ts'
+import { getJudgedFiles, type StageResult, type StageState } from '../model/use-stage-state.ts'
 import { viewStore } from '../model/view-store.ts'
 import { CostliestQuery, OverloadTable } from '../result/OverloadTable.tsx'
 import { ReferenceComparison } from '../result/ReferenceComparison.tsx'
 import { Hints } from './Brief.tsx'
 import { DebriefFolds, FollowUps } from './Discussion.tsx'
 import { Fold } from './Fold.tsx'
-import { formatValues, RequirementList } from './RequirementList.tsx'
+import { formatValues, TrialRequirements } from './TrialRequirements.tsx'
 
 /** Shows the progress of a submission, or the latest verdict on a stage. */
 export function Result({ state }: { state: StageState }) {
   const { verdict, isJudging } = state
   const progress = useStore(challengeStore, ({ submission }) => submission?.progress)
   const showsReference = useStore(viewStore, (view) => view.showsReference)
-  const isPassed = verdict?.result.passed === true
+  const isReference = showsReference && !verdict?.result.passed
+  const checking = isJudging ? deriveProgressVerdict(progress) : null
+  const finished = verdict && !isReference ? deriveStageVerdict(verdict.result) : null
   const title = isJudging
     ? t('challenge.judging')
-    : showsReference && !isPassed
+    : isReference
       ? t('challenge.reference')
       : formatVerdict(verdict?.result)
   return (
     <>
       <div role="status">
-        <h2>
-          {isPassed && <Icon name="check" size={26} />}
-          {title}
-        </h2>
+        <VerdictStatus verdict={checking ?? finished}>
+          <h2>{title}</h2>
+        </VerdictStatus>
       </div>
-      {isJudging && <progress aria-label={title} value={progress?.done} max={progress?.total} />}
-      {isJudging && progress && (
-        <p>
-          {t('challenge.judgingRun', {
-            run: Math.min(progress.done + 1, progress.total),
-            total: progress.total,
-            title: progress.title ?? '',
-          })}
-        </p>
-      )}
-      {showsReference && !isPassed ? (
+      {checking && <HeldRequirements verdict={checking} />}
+      {isReference ? (
         <>
           <FollowUps state={state} />
           <div className="design-folds">
@@ -82,7 +80,7 @@ export function formatVerdict(result: DesignResult | undefined): string {
   return t(passed ? 'challenge.passed' : 'challenge.failed', { stage })
 }
 
-function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
+function Details({ state, verdict }: { state: StageState; verdict: StageResult }) {
   const { contents, challenge, stage, design, results } = state
   const { result, isCurrent } = verdict
   const { passed, error, overload, platformVersion } = result
@@ -166,7 +164,7 @@ function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
           </Fold>
         )}
         <Fold title={t(state.interview ? 'interview.allTrials' : 'board.allTrials')}>
-          <RequirementList
+          <TrialRequirements
             lab={lab}
             spec={spec}
             result={result}
@@ -218,8 +216,9 @@ export function OpenLine(props: {
 }
 
 function Violations({ state, result }: { state: StageState; result: DesignResult }) {
-  const failed = result.requirements.filter(({ status }) => status === 'failed')
-  const shown = findFirstFailure(result)
+  const { requirements } = deriveStageVerdict(result)
+  const failed = requirements.filter(({ state }) => state === 'failed')
+  const shown = findFirstFailure({ requirements, failure: result.failure })
   if (shown === undefined) return null
   const title = state.challenge.spec.trials[shown.trial ?? '']?.title
   return (
@@ -228,20 +227,20 @@ function Violations({ state, result }: { state: StageState; result: DesignResult
       {state.interview?.answer}
       {isOverload(result) && <CostliestQuery overload={result.overload} />}
       <h3>{t('board.broken')}</h3>
-      <ul className="design-needs">
-        {[...new Set([shown, ...failed])].map((item) => (
-          <li key={`${item.trial}/${item.id}`} data-status="failed" data-shown={item === shown}>
-            <Icon name="cross" />
-            <div>
-              <span lang="en">{joinUnits(item.name)}</span>
-              {/* If the work never happened, its delay only says when the trial ended. */}
-              {(item.unit !== 'ms' || item.id === 'latency' || !result.failure) && (
-                <small>{formatValues(item)}</small>
-              )}
-            </div>
-          </li>
-        ))}
-      </ul>
+      <RequirementList
+        requirements={[...new Set([shown, ...failed])]}
+        isEmphasized={(item) => item === shown}
+      >
+        {(item) => (
+          <>
+            <span lang="en">{joinUnits(item.name)}</span>
+            {/* If the work never happened, its delay only says when the trial ended. */}
+            {(item.unit !== 'ms' || item.id === 'latency' || !result.failure) && (
+              <small>{formatValues(item)}</small>
+            )}
+          </>
+        )}
+      </RequirementList>
       {[result.cause, result.bottleneck].map(
         (text) =>
           text && (

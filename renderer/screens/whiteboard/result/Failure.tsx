@@ -12,7 +12,7 @@ import { describeReadings } from '../model/describe-readings.ts'
 import type { Design } from '../model/design.ts'
 import { applyBoardNames } from '../model/label-machine.ts'
 import type { Readings } from '../model/readings.ts'
-import type { StageState, Verdict } from '../model/use-stage-state.ts'
+import type { StageResult, StageState } from '../model/use-stage-state.ts'
 import { leaveResult } from '../model/view-store.ts'
 import { FailureHistory } from './FailureHistory.tsx'
 
@@ -31,7 +31,7 @@ const describeOverload = ({ exhausted, ...readings }: Readings, design: Design |
 /** Shows the run that failed, on the design that was submitted. */
 export function Failure(props: {
   state: StageState
-  verdict: Verdict
+  verdict: StageResult
   /** The step whose promise broke. It is drawn in red unless the history singles out a decision. */
   step?: string | undefined
 }) {

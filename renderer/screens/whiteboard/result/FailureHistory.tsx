@@ -25,7 +25,7 @@ import { findBox, isSameBox } from '../model/design-graph.ts'
 import { formatMachineName } from '../model/label-machine.ts'
 import { quoteStep } from '../model/label-step.ts'
 import { sum } from '../model/readings.ts'
-import { getJudgedFiles, type StageState, type Verdict } from '../model/use-stage-state.ts'
+import { getJudgedFiles, type StageResult, type StageState } from '../model/use-stage-state.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
 import { MomentRow } from './MomentRow.tsx'
 import './failure.css'
@@ -71,7 +71,7 @@ function placeColumns(names: readonly string[], column: string, widthPx: number)
 export function FailureHistory(props: {
   /** Absent outside the whiteboard, where the history links to nothing. */
   state?: StageState
-  verdict: Verdict
+  verdict: StageResult
   failure: Failure
   isDetailed: boolean
 }) {

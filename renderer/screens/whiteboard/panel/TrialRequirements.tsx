@@ -4,11 +4,12 @@ import {
   findFirstViolation,
   isMarginal,
 } from '../../../../app/design/challenge/format-requirement.ts'
+import { deriveStageVerdict } from '../../../../app/judge/verdict.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
-import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import type { FileTextsByName } from '../../../base/store/variant-files.ts'
+import { RequirementList } from '../../../panes/verdict/VerdictView.tsx'
 import { showFailingMoment } from '../model/challenge-store.ts'
 import type { Design } from '../model/design.ts'
 import { applyBoardNames, formatMachineName } from '../model/label-machine.ts'
@@ -20,23 +21,22 @@ interface JudgedDesign {
   readonly code: FileTextsByName | undefined
 }
 
-const statusIcons = { passed: 'check', failed: 'cross', 'not-evaluated': 'minus' } as const
 const maxListedMachines = 3
 
 /** Lists the requirements by trial. Failures come first, starting with the earliest. */
-export function RequirementList({
+export function TrialRequirements({
   spec,
   result,
   ...judged
 }: JudgedDesign & { spec: ChallengeSpec; result: DesignResult }) {
-  const { requirements, usage } = result
+  const { requirements } = deriveStageVerdict(result)
   const failures = requirements.filter(({ status }) => status === 'failed')
   const first = findFirstViolation(requirements)
   const sorted = [...new Set([...(first ? [first] : []), ...failures, ...requirements])]
   const trials = [...new Set(sorted.map(({ trial }) => trial))]
   return trials.map((trial) => {
     const title = trial === null ? t('challenge.budget') : (spec.trials[trial]?.title ?? trial)
-    const machines = usage
+    const machines = result.usage
       .find((item) => item.trial === trial)
       ?.machines.slice(0, maxListedMachines)
       .map(
@@ -46,18 +46,9 @@ export function RequirementList({
     return (
       <section key={trial} className="requirements">
         <h3>{title}</h3>
-        <ul>
-          {sorted
-            .filter((requirement) => requirement.trial === trial)
-            .map((requirement) => (
-              <Requirement
-                key={requirement.id}
-                requirement={requirement}
-                title={title}
-                {...judged}
-              />
-            ))}
-        </ul>
+        <RequirementList requirements={sorted.filter((item) => item.trial === trial)}>
+          {(item) => <Requirement requirement={item} title={title} {...judged} />}
+        </RequirementList>
         {machines && (
           <p className="dim">{t('challenge.utilization', { machines: machines.join(', ') })}</p>
         )}
@@ -82,28 +73,22 @@ export function formatValues({ id, status, measured, limit, unit }: DesignRequir
 /** A skipped trial has one requirement, whose name would only repeat the trial's `title`. */
 function Requirement(props: JudgedDesign & { requirement: DesignRequirement; title: string }) {
   const { requirement, title, lab, design, code } = props
-  const { status, name, reason, moment } = requirement
+  const { name, reason, moment } = requirement
   return (
-    <li data-status={status}>
-      <Icon name={statusIcons[status]} size={14} />
-      <div>
-        {status !== 'not-evaluated' && (
-          <span className="hidden-text">{t('challenge.status', { status })} </span>
-        )}
-        {name !== title && <span lang="en">{name}</span>}
-        <p className="num dim">{formatValues(requirement)}</p>
-        {isMarginal(requirement) && <p className="dim">{t('challenge.marginal')}</p>}
-        {reason !== undefined && (
-          <p lang="en">
-            <CodeText text={applyBoardNames(design, reason)} />
-          </p>
-        )}
-        {moment && code && (
-          <Button icon="jump" onClick={() => showFailingMoment(lab, code, moment, requirement.id)}>
-            {t('challenge.showFailure')}
-          </Button>
-        )}
-      </div>
-    </li>
+    <>
+      {name !== title && <span lang="en">{name}</span>}
+      <p className="num dim">{formatValues(requirement)}</p>
+      {isMarginal(requirement) && <p className="dim">{t('challenge.marginal')}</p>}
+      {reason !== undefined && (
+        <p lang="en">
+          <CodeText text={applyBoardNames(design, reason)} />
+        </p>
+      )}
+      {moment && code && (
+        <Button icon="jump" onClick={() => showFailingMoment(lab, code, moment, requirement.id)}>
+          {t('challenge.showFailure')}
+        </Button>
+      )}
+    </>
   )
 }

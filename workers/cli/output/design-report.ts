@@ -1,4 +1,5 @@
 /** Formats the verdict on a design. */
+
 import type { Challenge } from '../../../app/design/challenge/challenge-library.ts'
 import {
   findFirstViolation,
@@ -13,37 +14,31 @@ import type {
 } from '../../../app/design/challenge/verdict-types.ts'
 import type { DesignFailure } from '../../../app/design/diagnosis/failure-types.ts'
 import { listViolations } from '../../../app/design/diagnosis/list-violations.ts'
+import { deriveStageVerdict, type VerdictRequirement } from '../../../app/judge/verdict.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
+import { formatRequirement } from './format-verdict.ts'
 import { groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
-
-const marks = {
-  passed: ['green', '✓'],
-  failed: ['red', '✗'],
-  'not-evaluated': ['yellow', '–'],
-} as const
 
 const maxListedMachines = 3
 
 export function formatDesignVerdict(
   terminal: Terminal,
   { id, spec }: Challenge,
-  { requirements, usage, bottleneck, overload, cause, warnings = [] }: DesignVerdict,
+  verdict: DesignVerdict,
   folder: string,
   failure?: DesignFailure,
 ): string[] {
+  const { usage, bottleneck, overload, cause, warnings = [] } = verdict
+  const { requirements } = deriveStageVerdict(verdict)
   const indent = (text: string) => wrapText(text, terminal.width - 6).map((line) => `      ${line}`)
-  const formatRequirement = (requirement: RequirementResult): string[] => {
-    const { status, name, reason } = requirement
-    const [color, mark] = marks[status]
-    const margin = isMarginal(requirement) ? ', marginal' : ''
-    const value = (formatMeasurement(requirement) || 'not evaluated') + margin
-    const line = `  ${terminal.style(color, mark)} ${name}: ${terminal.style('dim', value)}`
-    return [line, ...(reason === undefined ? [] : indent(reason))]
+  const formatWithValue = (item: RequirementResult & VerdictRequirement): string[] => {
+    const value = formatMeasurement(item) + (isMarginal(item) ? ', marginal' : '')
+    return formatRequirement(terminal, value ? { ...item, text: `${item.text}: ${value}` } : item)
   }
   const lines = [...new Set(requirements.map(({ trial }) => trial))].flatMap((trial) => {
-    const rows = requirements.filter((item) => item.trial === trial).flatMap(formatRequirement)
+    const rows = requirements.filter((item) => item.trial === trial).flatMap(formatWithValue)
     const machines = usage.find((item) => item.trial === trial)?.machines
     if (trial === null || machines === undefined) return rows
     const busiest = machines
