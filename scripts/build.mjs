@@ -143,10 +143,10 @@ const bundleInputs = [
 function hashRendererInputs() {
   const licenses = path.join('out', 'libraries', 'licenses.md')
   const sources = ['renderer', 'docs'].flatMap(listSources)
-  const pictures = listContent().filter((file) =>
-    /((charts|live)\.json|\.webp|icon\.\w+)$/.test(file),
+  const assets = listContent().filter((file) =>
+    /((charts|live)\.json|\.webp|icon\.\w+|races.[\w-]+\.sql)$/.test(file),
   )
-  return hashFiles([...bundleInputs, licenses, ...sources, ...pictures])
+  return hashFiles([...bundleInputs, licenses, ...sources, ...assets])
 }
 
 /** Returns an empty string if the sources are not a Git checkout or Git is not installed. */

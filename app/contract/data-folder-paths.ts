@@ -52,6 +52,7 @@ export const dataFolders: readonly string[] = [
   'boards',
   'labs',
   'notes',
+  'races',
   'runs',
   'workspace',
 ]
@@ -137,6 +138,8 @@ function isKnownFile(names: readonly string[]): boolean {
       return jsonObjectFiles.includes(name) || jsonLinesFiles.includes(name)
     case 'notes':
       return lab === undefined && name.endsWith('.md')
+    case 'races':
+      return lab === undefined && name.endsWith('.sql')
     case 'runs':
       return lab === undefined && /\.orrery$/i.test(name)
     case 'boards':

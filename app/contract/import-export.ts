@@ -13,7 +13,7 @@ function isReadable(path: string): boolean {
     return false
   }
   if (others.length === 0) return /\.jsonl?$/.test(first)
-  return ['workspace', 'answers', 'notes', 'runs', 'labs'].includes(first)
+  return ['workspace', 'answers', 'notes', 'races', 'runs', 'labs'].includes(first)
 }
 
 const notADataFile = 'is not a file that Orrery stores in the data folder'

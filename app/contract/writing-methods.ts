@@ -17,6 +17,7 @@ const workKinds = [
   'notebooks',
   'predictions',
   'preferences',
+  'races',
   'results',
   'runs',
 ] as const
@@ -46,6 +47,7 @@ export const writingMethods = {
   saveLabFile: draft('lab'),
   saveMark: draft('marks'),
   saveNote: draft('lab'),
+  saveRaceFile: draft('races'),
 
   addReview: change('cards'),
   keepCard: change('cards'),

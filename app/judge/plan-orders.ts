@@ -30,6 +30,8 @@ export interface OrderRequest {
   readonly maxOrders?: number | undefined
   /** The number of levels that are searched at once. */
   readonly processes?: number
+  /** Set if nobody waits for the result, so that every other job stops the search. */
+  readonly isPreparation?: boolean
 }
 
 type LevelReport = TaskDoneReport<LevelResult>
@@ -41,7 +43,7 @@ const toProblem = ({ message, line }: RunProblem): OrderProblem => ({
 
 function* planOrders(
   { text, maxOrders = orderLimits.defaultOrders }: OrderRequest,
-  onLevel: (result: LevelResult) => void,
+  onLevel: (result: LevelResult, sessions: readonly string[]) => void,
 ): Plan<OrderSearchTask, LevelReport, OrderReport> {
   let file: OrderFile
   try {
@@ -50,6 +52,7 @@ function* planOrders(
     if (error instanceof OrderFileError) return { sessions: [], levels: [], error: error.problem }
     throw error
   }
+  const sessions = file.sessions.map(({ name }) => name)
   const own = findFileLevel(file)
   const tasks = (own ? [own] : isolationLevels).map(
     (level) => ({ kind: 'orders', lab: noLab, text, level, maxOrders }) as const,
@@ -57,7 +60,7 @@ function* planOrders(
   const reports = yield* planInOrder(
     tasks.map((task) => planRun<OrderSearchTask, LevelReport>(task)),
     ({ result }) => {
-      if (result !== null) onLevel(result)
+      if (result !== null) onLevel(result, sessions)
       return result === null || result.incomplete === 'stopped'
     },
   )
@@ -67,7 +70,6 @@ function* planOrders(
   const levels = tasks.flatMap(({ level }, index): LevelResult | never[] => {
     return reports[index]?.result ?? (isStopped ? { level, ...none, incomplete: 'stopped' } : [])
   })
-  const sessions = file.sessions.map(({ name }) => name)
   return { sessions, levels, error: isStopped ? null : toProblem(error) }
 }
 
@@ -78,11 +80,13 @@ export function searchOrders(
 ): StartedJob<OrderReport> {
   const counts = new Map<string, number>()
   const finishedLevels: LevelResult[] = []
+  let sessions: readonly string[] = []
   const report = (): void => {
     const orders = [...counts.values()].reduce((sum, count) => sum + count, 0)
-    onProgress({ orders, finishedLevels: [...finishedLevels] })
+    onProgress({ orders, sessions, finishedLevels: [...finishedLevels] })
   }
-  const plan = planOrders(request, (result) => {
+  const plan = planOrders(request, (result, names) => {
+    sessions = names
     finishedLevels.push(result)
     report()
   })
@@ -93,7 +97,8 @@ export function searchOrders(
         counts.set(task.level, progress.done)
         report()
       }
-      return supervisor.execute(task, listen, { isAssistant }) as StartedJob<LevelReport>
+      const role = { isAssistant, isPreparation: request.isPreparation ?? false }
+      return supervisor.execute(task, listen, role) as StartedJob<LevelReport>
     },
     getConcurrency: () => request.processes ?? 1,
   })

@@ -94,7 +94,7 @@ function fileHasCode(file: string, bytes: Buffer): boolean {
   if (inputsHaveCode(file, bytes)) return true
   if (/\.orrery$/i.test(file)) return runHasCode(readJsonObject(bytes))
   if (!/^(?:backups\/[^/]+\/)*(?:labs|bin)\/[^/]+\/note\.md$/.test(file))
-    return /\.(?:[cm]?[jt]s|patch)$/i.test(file)
+    return /\.(?:[cm]?[jt]s|patch|sql)$/i.test(file)
   // The front matter of a lesson can contain SQL queries, which the app runs.
   const note = parseNote(bytes.toString())
   return note.ok && Object.keys(note.value.figures).length > 0

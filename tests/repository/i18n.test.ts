@@ -41,7 +41,7 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
 // ---- message files -------------------------------------------------------------------------
 
 const messageFiles = listRepositoryFiles('.json').filter((file) =>
-  /^renderer\/(base\/i18n|panes\/figure\/kinds)\//.test(file),
+  /^(renderer\/(base\/i18n|panes\/figure\/kinds)|app\/judge\/order-messages)\//.test(file),
 )
 
 /** Reads the message files with a name into a map from `part.key` to the message. */

@@ -79,6 +79,11 @@ const layers: readonly Layer[] = [
     from: ['app/', 'workers/', 'package.json', 'resources/courses/courses.ts'],
     packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite', 'yauzl'],
   },
+  {
+    files: 'workers/cli/output/order-report.ts',
+    from: ['app/', 'workers/'],
+    packages: ['use-intl'],
+  },
   { files: 'workers/consent-records.ts', from: [], packages: ['node:', 'zod'] },
   { files: 'workers/postgres/server/', from: ['app/', 'workers/'], packages: ['node:', 'pg'] },
   {
@@ -191,6 +196,7 @@ const layers: readonly Layer[] = [
       'app/model/protocol/lab-description.ts',
       'app/model/protocol/lab-views.ts',
       'app/model/protocol/view-values.ts',
+      'app/model/protocol/order-types.ts',
       'app/model/protocol/race-types.ts',
       'app/model/protocol/run-types.ts',
       'app/model/protocol/sweep-types.ts',

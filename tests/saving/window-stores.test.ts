@@ -31,6 +31,7 @@ async function startWindow(app: TestApp) {
     ...(await import('../../renderer/base/store/preferences.ts')),
     ...(await import('../../renderer/base/store/save-code.ts')),
     ...(await import('../../renderer/panes/lesson/quiz-answers.ts')),
+    ...(await import('../../renderer/screens/races/race-files.ts')),
     ...(await import('../../renderer/screens/study/anki-export.ts')),
     ...(await import('../../renderer/screens/study/custom-cards.ts')),
     ...(await import('../../renderer/screens/study/flashcard-store.ts')),
@@ -144,6 +145,25 @@ test('a window follows the answer to a prediction, and its reset', async () => {
   second.recordPredictionAnswer(lab, question, null)
   await expect.poll(() => first.isQuestionUnanswered(lab, question), soon).toBe(true)
   expect(readCopies()).toEqual([])
+})
+
+test('a window follows the transactions of another, and a conflict keeps both', async () => {
+  const { first, second, readCopies } = await startTwoWindows({ 'races/own.sql': '-- stored' })
+  for (const window of [first, second]) {
+    window.watchRaceFiles()
+    await expect.poll(() => window.getRaceText('own'), soon).toBe('-- stored')
+  }
+  first.editRaceFile('deadlock', '-- edited')
+  await expect.poll(() => second.getRaceText('deadlock'), soon).toBe('-- edited')
+  second.cut()
+  second.editRaceFile('own', '-- offline')
+  first.editRaceFile('own', '-- online')
+  await Promise.all([first.flushRaceFiles(), second.flushRaceFiles()])
+  expect(second.raceFilesStore.get()).toMatchObject({ saving: 'notSaved', isConnected: false })
+  second.restore()
+  await expect.poll(() => first.getRaceText('own'), soon).toBe('-- offline')
+  await expect.poll(() => second.raceFilesStore.get().saving, soon).toBe('saved')
+  expect(readCopies()).toEqual(['-- online'])
 })
 
 test('code that was typed offline counts as saved when the connection is back', async () => {

@@ -180,6 +180,12 @@ export const writingCalls: { readonly [M in WritingMethodName]: WritingCall<M> }
     prepare: (_, word) => ({ lab, text: word, baseHash }),
     isStored: async (api, word) => (await api.openLab({ lab })).ownNote === word,
   },
+  saveRaceFile: {
+    kind: 'races',
+    keeps: 'copy',
+    prepare: (_, word) => ({ name: 'own', text: `-- ${word}`, baseHash }),
+    isStored: (api, word) => has(api.readRaceFiles(), word),
+  },
 
   createLab: {
     kind: 'catalogue',

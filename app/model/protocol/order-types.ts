@@ -5,6 +5,13 @@ export type IsolationLevel = (typeof isolationLevels)[number]
 
 export const orderLimits = { fileCharacters: 100_000, sessions: 3, defaultOrders: 5_000 } as const
 
+/** The comments that divide a file or set its level. */
+export const orderMarkers = {
+  session: /^--\s*session\s+([\p{L}\d_-]+):?(\s+autocommit)?\s*(?::.*)?$/iu,
+  invariant: /^--\s*invariant\s*(?::.*)?$/i,
+  isolation: /^--\s*isolation(?:\s+level)?:?\s+(\w+(?:[\s_-]\w+)?)\s*$/i,
+} as const
+
 /** One decision about who runs next. A list of them repeats an order. */
 export interface OrderChoice {
   readonly session: number
@@ -99,11 +106,17 @@ export interface OrderReport {
 export interface OrderProgress {
   /** The number of orders so far, at all levels. */
   readonly orders: number
+  /** Empty until a level has finished. */
+  readonly sessions: readonly string[]
   readonly finishedLevels: readonly LevelResult[]
 }
 
-/** What a session would read after a step, or why it cannot read. */
-export type SessionView = readonly TableRows[] | 'busy' | 'locked'
+/**
+ * What a session would read after a step, or why it cannot read. It is `busy` in the middle of a
+ * statement or in a failed transaction. A read that is `locked` would wait, and one that is
+ * `refused` would fail, as in a serializable transaction that can no longer commit.
+ */
+export type SessionView = readonly TableRows[] | 'busy' | 'locked' | 'refused'
 
 /** For each step of an order, the view of each session. */
 export type OrderViews = readonly (readonly SessionView[])[]

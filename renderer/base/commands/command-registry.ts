@@ -19,7 +19,7 @@ type Registration = ReadonlyMap<CommandId, () => void>
 let registrations: readonly Registration[] = []
 const fallbacks = new WeakSet<Registration>()
 
-const isHandledByPane = (id: CommandId): boolean =>
+export const isHandledByPane = (id: CommandId): boolean =>
   registrations.some((handlers) => handlers.has(id) && !fallbacks.has(handlers))
 
 function setRegistrations(next: readonly Registration[]): void {

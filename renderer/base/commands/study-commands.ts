@@ -30,6 +30,7 @@ export const studyCommands = [
     keys: [],
     scope: 'window',
   },
+  { id: 'race-page', group: 'Window', keys: [], scope: 'window' },
   { id: 'new-lab', group: 'Window', keys: [], scope: 'window' },
   {
     id: 'copy-lab',

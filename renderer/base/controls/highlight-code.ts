@@ -26,8 +26,8 @@ const typeScript: Grammar = [
 const sqlKeywords = [
   /add|alter|and|as|asc|begin|between|by|case|commit|conflict|create|delete|desc|distinct|do|drop/,
   /else|end|exists|for|from|group|having|in|index|insert|into|is|join|left|limit|materialized|not/,
-  /nothing|null|offset|on|or|order|primary|returning|select|set|table|then|union|unique|update/,
-  /using|values|view|when|where|with/,
+  /nothing|null|offset|on|or|order|primary|returning|rollback|select|set|table|then|union|unique/,
+  /update|using|values|view|when|where|with/,
 ]
   .map(({ source }) => source)
   .join('|')

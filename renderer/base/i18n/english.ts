@@ -1,4 +1,5 @@
 /** Combines the English strings of the app, of its larger areas, and of each kind of figure. */
+import orders from '../../../app/judge/order-messages/en.json' with { type: 'json' }
 import architecture from '../../panes/figure/kinds/architecture/en.json' with { type: 'json' }
 import areas from '../../panes/figure/kinds/areas/en.json' with { type: 'json' }
 import boundaries from '../../panes/figure/kinds/boundaries/en.json' with { type: 'json' }
@@ -38,6 +39,7 @@ import model from './model/en.json' with { type: 'json' }
 import notebooks from './notebooks/en.json' with { type: 'json' }
 import overview from './overview/en.json' with { type: 'json' }
 import program from './program/en.json' with { type: 'json' }
+import races from './races/en.json' with { type: 'json' }
 import send from './send/en.json' with { type: 'json' }
 import story from './story/en.json' with { type: 'json' }
 import study from './study/en.json' with { type: 'json' }
@@ -54,8 +56,10 @@ export const english = {
   ...log,
   ...model,
   ...notebooks,
+  ...orders,
   ...overview,
   ...program,
+  ...races,
   ...send,
   ...story,
   ...study,

@@ -12,7 +12,9 @@ const files = import.meta.glob<PartialUiMessages>(
   [
     './**/*.json',
     '../../panes/figure/kinds/*/*.json',
+    '../../../app/judge/order-messages/*.json',
     '!./**/en.json',
+    '!../../../app/judge/order-messages/en.json',
     '!../../panes/figure/kinds/*/en.json',
   ],
   { import: 'default' },

@@ -25,6 +25,8 @@ export function describeConflict({ lab, file, copy, kind }: FileSaveConflictEven
       return t('store.editConflict', { name: t('note.yourNote'), lab, copy })
     case 'mark':
       return t('highlights.conflict', { copy })
+    case 'race':
+      return t('races.conflict', { file, copy })
     case 'board':
       return t('store.boardConflict', { title })
     case 'debrief':

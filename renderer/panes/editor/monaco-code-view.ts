@@ -1,4 +1,3 @@
-import { cleanPastedCode } from '../../../app/analysis/formats/clean-pasted-code.ts'
 import { t } from '../../base/i18n/translate.ts'
 import {
   type EditorLineMark,
@@ -6,6 +5,7 @@ import {
   type LineInspector,
   type LocatedProblem,
 } from './decorations.ts'
+import { cleanPastedText, enableTabEscape } from './editor-input.ts'
 import { ExecutionCounts } from './execution-counts.ts'
 import { LineAnnotation } from './line-annotation.ts'
 import { LineInspection } from './line-inspection.ts'
@@ -68,15 +68,12 @@ export class MonacoCodeView {
       listener.onCursorMove(position.lineNumber, position.column)
     })
     this.#editor.onDidFocusEditorText(() => listener.onFocusChange(true))
-    this.#editor.onDidBlurEditorText(() => {
-      listener.onFocusChange(false)
-      this.#editor.updateOptions({ tabFocusMode: false })
-    })
+    this.#editor.onDidBlurEditorText(() => listener.onFocusChange(false))
     this.#editor.onMouseDown(({ target }) => this.#onMouseDown(target))
     this.#editor.onDidChangeModelContent((event) => this.#onContentChanged(event))
-    this.#enableTabEscape()
+    enableTabEscape(this.#editor)
     this.#keepCaretVisible()
-    element.addEventListener('paste', (event) => this.#paste(event), { capture: true })
+    cleanPastedText(this.#editor)
   }
 
   /** Displays a file. The model and options are updated only if they changed. */
@@ -202,19 +199,6 @@ export class MonacoCodeView {
     if (marked) this.#listener.onFootnoteClick(line)
   }
 
-  /**
-   * Cleans pasted code before Monaco handles it, because invisible characters cause errors that are
-   * hard to find.
-   */
-  #paste(event: ClipboardEvent): void {
-    const copied = event.clipboardData?.getData('text/plain') ?? ''
-    const text = cleanPastedCode(copied)
-    if (text === copied || !this.#editor.hasTextFocus()) return
-    event.preventDefault()
-    event.stopPropagation()
-    this.#editor.trigger('keyboard', 'paste', { text, pasteOnNewLine: false })
-  }
-
   /** Keeps the caret or the revealed line in view if a panel opens, unless it is already hidden. */
   #keepCaretVisible(): void {
     let lastHeight = this.#editor.getLayoutInfo().height
@@ -234,18 +218,6 @@ export class MonacoCodeView {
           this.#editor.revealPositionInCenterIfOutsideViewport(position, Immediate)
         else this.#editor.revealPosition(position, Immediate)
       })
-    })
-  }
-
-  /**
-   * Tab normally indents. After Escape, it moves the focus instead, so that the editor is not a
-   * keyboard trap.
-   */
-  #enableTabEscape(): void {
-    this.#editor.onKeyDown(({ keyCode }) => {
-      const { KeyCode } = monaco
-      if (keyCode === KeyCode.Tab || keyCode === KeyCode.Shift) return
-      this.#editor.updateOptions({ tabFocusMode: keyCode === KeyCode.Escape })
     })
   }
 }

@@ -55,6 +55,10 @@ const tokens: readonly [scope: string, token: string][] = [
   ['regexp', 'code-number'],
   ['comment', 'code-comment'],
   ['type', 'code-type'],
+  // Monaco's own themes have colors for these, which would take precedence.
+  ['string.sql', 'code-string'],
+  ['operator.sql', 'ink2'],
+  ['predefined.sql', 'code-type'],
 ]
 const colors: readonly [part: string, token: string][] = [
   ['editor.background', 'paper'],

@@ -1,6 +1,7 @@
 import { t } from '../../base/i18n/translate.ts'
 import { NewLabButton } from '../../workspace/custom-labs/CustomLabButtons.tsx'
 import { RecentRunList } from '../../workspace/run-history/PastRuns.tsx'
+import { formatRaceUrlHash } from '../races/race-url.ts'
 import { Page } from '../study/Page.tsx'
 import { formatLevelCounts } from '../study/subject-labels.ts'
 import { useSubjects } from '../study/subjects.ts'
@@ -14,6 +15,9 @@ export function LabsPage() {
         <h1>{t('pages.labs')}</h1>
         <p className="grow">{t('catalogue.labsHelp')}</p>
         <small>{formatLevelCounts(labs)}</small>
+        <a className="btn" href={formatRaceUrlHash()} title={t('races.description')}>
+          {t('races.title')}
+        </a>
         <NewLabButton />
       </header>
       <LabGrid />

@@ -8,6 +8,7 @@ import { useStore } from '../../create-store.ts'
 import { DesignPage } from '../catalog/DesignPage.tsx'
 import { LabsPage } from '../catalog/LabsPage.tsx'
 import { parseHelpUrlHash } from '../help/help-url.ts'
+import { parseRaceUrlHash } from '../races/race-url.ts'
 import { ensureCardsLoaded, flashcardStore, loadCardsAndReviews } from '../study/flashcard-store.ts'
 import { pageLocationStore } from '../study/page-location.ts'
 import { ReviewPage } from '../study/ReviewPage.tsx'
@@ -28,6 +29,7 @@ const CoursePage = createLazyComponent(
 const NotebookScreen = createLazyComponent(
   async () => (await import('../notebook/NotebookScreen.tsx')).NotebookScreen,
 )
+const RacePage = createLazyComponent(async () => (await import('../races/RacePage.tsx')).RacePage)
 const HelpPage = createLazyComponent(async () => (await import('../help/HelpPage.tsx')).HelpPage)
 
 /** Shows a main page or a help page while no lab is open. */
@@ -47,6 +49,8 @@ export function StartPage() {
   if (sheet) return <ReviewSheetPage selection={sheet} />
   const subject = parseRevisitUrlHash(hash)
   if (subject) return <RevisitPage key={subject} id={subject} />
+  const race = parseRaceUrlHash(hash)
+  if (race) return <RacePage address={race} />
   if (parseCourseUrlHash(hash)) return <CoursePage />
   if (parseNotebookUrlHash(hash)) return <NotebookScreen />
   if (hash === pathUrlHash) return <PathPage />

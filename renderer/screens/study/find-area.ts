@@ -9,6 +9,7 @@ import { parseInterviewUrlHash } from '../../../app/progress/interview/interview
 import { findChallenge, findOwnDesign } from '../../base/store/chapters.ts'
 import { findMainPage, type MainPage } from '../../base/store/main-pages.ts'
 import { parseLabUrlHash } from '../../base/store/url-state.ts'
+import { parseRaceUrlHash } from '../races/race-url.ts'
 import type { CardReviewRound } from './flashcard-store.ts'
 
 export interface AreaContext {
@@ -45,6 +46,7 @@ function findAreaOfRound(hash: string, { round }: AreaContext): MainPage | undef
 export function findArea(hash: string, context: AreaContext): MainPage | null {
   const page = findMainPage(hash) ?? findAreaOfRound(hash, context)
   if (page) return page
+  if (parseRaceUrlHash(hash)) return 'labs'
   if (parseGuideUrlHash(hash) || parseInterviewUrlHash(hash) || parseAnswerUrlHash(hash))
     return 'design'
   const { lab, exercise } = parseLabUrlHash(hash)

@@ -1,6 +1,10 @@
 /** Keeps the desktop window's menus and theme up to date, and runs the chosen menu items. */
 import type { DesktopLabels } from '../../../app/contract/desktop.ts'
-import { commandHandlersStore, runCommand } from '../../base/commands/command-registry.ts'
+import {
+  commandHandlersStore,
+  isHandledByPane,
+  runCommand,
+} from '../../base/commands/command-registry.ts'
 import type { CommandId } from '../../base/commands/command-table.ts'
 import { runEditorAction } from '../../base/commands/editor-actions.ts'
 import { languageStore } from '../../base/i18n/languages.ts'
@@ -64,6 +68,7 @@ function readMenuBarState(): MenuBarState {
     hasHandler: (id) => handlers.has(id),
     hasLab,
     isRunning: phase === 'starting' || phase === 'running',
+    pageCommands: (['run', 'stop'] as const).filter(isHandledByPane),
     hasFinishedRun: hasLab && result !== null,
     canGoBack: navigation.canGoBack,
     canGoForward: navigation.canGoForward,

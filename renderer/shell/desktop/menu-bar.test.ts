@@ -10,6 +10,7 @@ const homePage: MenuBarState = {
   hasHandler: () => true,
   hasLab: false,
   isRunning: false,
+  pageCommands: [],
   hasFinishedRun: false,
   canGoBack: false,
   canGoForward: false,

@@ -12,6 +12,8 @@ export interface MenuBarState {
   readonly hasHandler: (id: CommandId) => boolean
   readonly hasLab: boolean
   readonly isRunning: boolean
+  /** The commands for runs that a page without a lab handles itself. */
+  readonly pageCommands: readonly CommandId[]
   readonly hasFinishedRun: boolean
   readonly canGoBack: boolean
   readonly canGoForward: boolean
@@ -182,12 +184,12 @@ function buildGoMenu(state: MenuBarState): MenuBarMenu {
 
 function buildRunMenu(state: MenuBarState): MenuBarMenu {
   const { command, dialog } = createItemBuilders(state)
-  const { hasLab, hasFinishedRun } = state
+  const { hasLab, hasFinishedRun, pageCommands } = state
   return {
     label: t('menus.run'),
     items: [
-      command('run', hasLab),
-      command('stop', hasLab && state.isRunning),
+      command('run', hasLab || pageCommands.includes('run')),
+      command('stop', hasLab ? state.isRunning : pageCommands.includes('stop')),
       command('play', hasLab && !state.isRunning),
       '-',
       command('knobs'),

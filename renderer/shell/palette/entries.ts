@@ -23,10 +23,14 @@ type Entry = SearchDocument<PaletteTarget>
 
 /** Returns the commands that currently have a handler, except the one that opens the palette. */
 export function getCommandPaletteEntries(hasHandler: (id: CommandId) => boolean): readonly Entry[] {
+  const descriptions: Partial<Record<CommandId, string>> = {
+    // The command line and the manual call this command a sweep.
+    search: t('palette.sweepDescription'),
+    'race-page': t('races.description'),
+  }
   return commandTable.flatMap(({ id }): readonly Entry[] => {
     if (id === 'palette' || !hasHandler(id)) return []
-    // The command line and the manual call this command a sweep.
-    const text = id === 'search' ? t('palette.sweepDescription') : ''
+    const text = descriptions[id] ?? ''
     return [
       { ...createEntry('action', t(`actions.${id}`), text), place: { kind: 'action', action: id } },
     ]

@@ -1,5 +1,6 @@
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { ItemTitle } from '../../base/controls/ItemTitle.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import {
   Menu,
@@ -19,6 +20,8 @@ import { useAnswerAddress } from '../../screens/answer/use-answer-address.ts'
 import { GuideNavigation } from '../../screens/guide/GuideNavigation.tsx'
 import { useGuideAddress } from '../../screens/guide/use-guide-address.ts'
 import { useInterviewAddress } from '../../screens/interview/use-interview-address.ts'
+import { parseRaceUrlHash } from '../../screens/races/race-url.ts'
+import { pageLocationStore } from '../../screens/study/page-location.ts'
 import { EarlierWorkButton } from '../../workspace/earlier-work/EarlierWorkLinks.tsx'
 import { connectionStore } from './connection-status.ts'
 import { LabNavigation } from './LabNavigation.tsx'
@@ -34,6 +37,7 @@ export function TopBar() {
   const interview = useInterviewAddress()
   const answer = useAnswerAddress()
   const isInLab = useStore(labStore, isLabPage)
+  const isRacePage = useStore(pageLocationStore, ({ hash }) => parseRaceUrlHash(hash) !== null)
   return (
     <header className="top">
       <h1 className="mark">
@@ -47,6 +51,7 @@ export function TopBar() {
         {guide && <GuideNavigation address={guide} />}
         {interview && <InterviewNavigation challenge={interview.challenge} />}
         {answer && <AnswerNavigation challenge={answer.challenge} />}
+        {isRacePage && !isInLab && <ItemTitle title={t('races.title')} />}
         {isInLab && <LabNavigation />}
       </div>
       <div className="top-end">

@@ -20,6 +20,7 @@ import {
 import { useStore } from '../../create-store.ts'
 import { exportUserData, startUserDataImport } from '../../panes/export/import-export.ts'
 import { formatHelpUrlHash, licensesPage, manualStartPage } from '../../screens/help/help-url.ts'
+import { formatRaceUrlHash } from '../../screens/races/race-url.ts'
 import { exportCardsToAnki } from '../../screens/study/anki-export.ts'
 import { draftBlankCard } from '../../screens/study/custom-cards.ts'
 import { startReviewRound } from '../../screens/study/flashcard-store.ts'
@@ -45,6 +46,7 @@ export function useGlobalCommands(layout: WindowLayout): void {
     cards: () => void startReviewRound(),
     'add-card': draftBlankCard,
     'review-page': () => showPage(formatPageUrlHash('review')),
+    'race-page': () => showPage(formatRaceUrlHash()),
     'go-home': () => showPage('#/'),
     manual: () => showPage(formatHelpUrlHash({ page: manualStartPage })),
     'learner-guide': () => showPage(formatHelpUrlHash({ page: 'docs/learn/first-lab' })),

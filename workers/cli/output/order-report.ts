@@ -1,8 +1,14 @@
 /** Formats the result of `orrery race`. */
 
-import { formatList } from '../../../app/model/lab/name-suggestions.ts'
+import { createTranslator } from 'use-intl/core'
+import messages from '../../../app/judge/order-messages/en.json' with { type: 'json' }
+import type { OrderTranslator } from '../../../app/judge/order-wording.ts'
+import {
+  describeTriedOrders,
+  formatOrderLevel,
+  summarizeOrders,
+} from '../../../app/judge/order-wording.ts'
 import type {
-  FindingKind,
   LevelResult,
   OrderReport,
   OrderStep,
@@ -10,10 +16,11 @@ import type {
   TextRows,
 } from '../../../app/model/protocol/order-types.ts'
 import { isFailingKind } from '../../../app/model/protocol/order-types.ts'
-import { pluralize } from '../../../app/model/trace/text/format-value.ts'
 import { formatRow } from '../../../app/simulation/postgres/orders/order-outcome.ts'
-import { groupDigits, wrapText } from './table.ts'
+import { wrapText } from './table.ts'
 import { Terminal } from './terminal.ts'
+
+const t: OrderTranslator = createTranslator({ locale: 'en', messages })
 
 export interface ColumnEntry {
   readonly column: number
@@ -40,7 +47,7 @@ export function formatColumns(
 const maxShownRows = 8
 
 function formatRows({ rows }: TextRows): string {
-  if (rows.length === 0) return 'no rows'
+  if (rows.length === 0) return t('orders.noRows')
   const more = rows.length - maxShownRows
   return (
     rows.slice(0, maxShownRows).map(formatRow).join(', ') + (more > 0 ? `, and ${more} more` : '')
@@ -48,7 +55,7 @@ function formatRows({ rows }: TextRows): string {
 }
 
 function formatStepResult({ state, result, error, wait }: OrderStep): string | null {
-  if (state === 'pauses') return '… Pauses between two rows.'
+  if (state === 'pauses') return `… ${t('orders.pauses')}`
   if (wait) return `… ${wait.text}`
   if (error) return `✗ ${error.message} (${error.code})`
   if (result!.columns.length > 0) return `→ ${formatRows(result!)}`
@@ -57,7 +64,10 @@ function formatStepResult({ state, result, error, wait }: OrderStep): string | n
 
 function formatOrder(sessions: readonly string[], order: ShownOrder, width: number): string[] {
   const entries = order.steps.map((step) => {
-    const paragraphs = [step.continues ? '(continues)' : step.sql, formatStepResult(step) ?? []]
+    const paragraphs = [
+      step.continues ? t('orders.continues') : step.sql,
+      formatStepResult(step) ?? [],
+    ]
     return { column: step.session, paragraphs: paragraphs.flat() }
   })
   const tables = order.tables.map((table) => {
@@ -69,50 +79,20 @@ function formatOrder(sessions: readonly string[], order: ShownOrder, width: numb
   return [...formatColumns(sessions, entries, width), '', ...wrapped]
 }
 
-const findingTexts: Readonly<Record<FindingKind, { title: string; count: string }>> = {
-  deadlock: { title: 'a deadlock', count: 'deadlock' },
-  invariant: { title: 'a broken invariant', count: 'break the invariant' },
-  anomaly: { title: 'an outcome that no serial order gives', count: 'match no serial order' },
-  error: { title: 'an error that no serial order gives', count: 'fail with an error' },
-  retry: { title: 'a transaction that needs a retry', count: 'need a retry' },
-  wait: { title: 'a wait for a lock', count: 'wait for a lock' },
-}
-
-const formatLevel = (level: LevelResult['level']): string =>
-  level === 'mixed' ? 'The levels of the file' : level.replace(/\b\w/g, (it) => it.toUpperCase())
-
 function formatSummary(terminal: Terminal, result: LevelResult): string {
-  const { level, verdict, orders, findings } = result
-  const counts = findings
-    .filter(({ kind }) => kind !== 'wait')
-    .map(({ kind, count }) => {
-      const phrase = findingTexts[kind].count
-      return `${groupDigits(count)} ${count === 1 ? phrase.replace(/^\w+/, (verb) => verb + (verb === 'match' ? 'es' : 's')) : phrase}`
-    })
   const marks = {
     passed: ['green', '✓'],
     failed: ['red', '✗'],
     inconclusive: ['yellow', '?'],
   } as const
-  const [style, mark] = marks[verdict]
-  const found = counts.length > 0 ? formatList(counts) : 'each matches a serial order'
-  const text = orders === 0 ? 'No order has run.' : `Of ${pluralize(orders, 'order')}, ${found}.`
-  return `${terminal.style(style, mark)} ${formatLevel(level).padEnd(16)} ${text}`
+  const [style, mark] = marks[result.verdict]
+  const level = formatOrderLevel(t, result.level).padEnd(16)
+  return `${terminal.style(style, mark)} ${level} ${summarizeOrders(t, result)}`
 }
 
-/** Says which kinds of order ran, and claims all of them only if that is true. */
-export function describeTriedOrders({ orders, pausedOrders, incomplete }: LevelResult): string {
-  const whole = pluralize(orders - pausedOrders, 'order')
-  const paused =
-    pausedOrders === 0
-      ? ''
-      : `, and ${groupDigits(pausedOrders)} in which one statement pauses between two rows`
-  if (incomplete === null)
-    return pausedOrders === 0
-      ? `Tried all ${whole} of the statements. None changes or locks several rows while another session can run.`
-      : `Tried all ${whole} of whole statements${paused}.`
-  const reason = incomplete === 'limit' ? 'reached its limit, which --max raises' : 'was stopped'
-  return `Tried ${whole} of whole statements${paused}, the simplest first. Others remain, because the search ${reason}.`
+export function formatTriedOrders(result: LevelResult): string {
+  const advice = result.incomplete === 'limit' ? ' Use --max to raise it.' : ''
+  return describeTriedOrders(t, result) + advice
 }
 
 export function formatOrderReport(terminal: Terminal, { sessions, levels }: OrderReport): string[] {
@@ -124,10 +104,10 @@ export function formatOrderReport(terminal: Terminal, { sessions, levels }: Orde
     .filter(({ kind }) => !failing || isFailingKind(kind))
     .filter(({ kind }) => kind !== 'anomaly' || !findings.some((it) => it.kind === 'invariant'))
     .slice(0, failing ? undefined : 1)
-  const place = level === 'mixed' ? '' : ` at ${formatLevel(level)}`
+  const place = level === 'mixed' ? '' : ` at ${formatOrderLevel(t, level)}`
   return [
     ...shown.flatMap(({ kind, simplest }) => [
-      terminal.style('bold', `An order with ${findingTexts[kind].title}${place}:`),
+      terminal.style('bold', `${t('orders.heading', { kind })}${place}:`),
       '',
       ...formatOrder(sessions, simplest, terminal.width),
       '',
@@ -135,7 +115,7 @@ export function formatOrderReport(terminal: Terminal, { sessions, levels }: Orde
     ...levels.map((result) => formatSummary(terminal, result)),
     '',
     ...wrapText(
-      `${levels.length > 1 ? `${formatLevel(first.level)}: ` : ''}${describeTriedOrders(first)}`,
+      `${levels.length > 1 ? `${formatOrderLevel(t, first.level)}: ` : ''}${formatTriedOrders(first)}`,
       terminal.width,
     ),
   ]

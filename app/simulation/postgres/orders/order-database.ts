@@ -181,18 +181,19 @@ export class OrderDatabase {
     return this.readResults(this.send(processId, tablesSql))[0]!.rows.map(([name]) => name!)
   }
 
-  /** Returns null if the backend would have to wait. It is then unusable until the next reset. */
-  readTables(processId = this.#observerId): TableRows[] | null {
+  /** If the read waits or fails, the backend is unusable until the next reset. */
+  readTables(processId = this.#observerId): TableRows[] | 'locked' | 'refused' {
     const isKnown =
       processId === this.#observerId && this.port.catalogVersion === this.#initial.version
     const names = isKnown ? this.#initial.tables : this.#listTables(processId)
+    if (names.length === 0) return []
     const isNew = `xmin::text::int8 > ${this.#lastSetupTransaction}`
     const select = (name: string) =>
       `select * from ${name}${this.#largeTables.has(name) ? ` where ${isNew}` : ''}`
     const reply = this.send(processId, names.map(select).join(';'))
-    if (reply.state !== 'ready') return null
+    if (reply.state !== 'ready') return 'locked'
     const results = this.readResults(reply)
-    if (results.at(-1)?.error) return null
+    if (results.at(-1)?.error) return 'refused'
     return results.map((result, index) => {
       const name = names[index]!
       return {

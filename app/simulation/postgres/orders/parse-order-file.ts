@@ -6,7 +6,7 @@ import type {
   LevelResult,
   OrderProblem,
 } from '../../../model/protocol/order-types.ts'
-import { isolationLevels, orderLimits } from '../../../model/protocol/order-types.ts'
+import { isolationLevels, orderLimits, orderMarkers } from '../../../model/protocol/order-types.ts'
 import { formatCount, pluralize } from '../../../model/trace/text/format-value.ts'
 import { getUnsupportedScriptError } from '../sql/rejected-statements.ts'
 import { splitSqlPieces, splitSqlScript, tokenizeSqlStatements } from '../sql/tokenizer.ts'
@@ -50,10 +50,6 @@ export class OrderFileError extends Error {
     this.problem = { message, ...(line !== undefined && { line }) }
   }
 }
-
-const sessionMarker = /^--\s*session\s+([\p{L}\d_-]+):?(\s+autocommit)?\s*(?::.*)?$/iu
-const invariantMarker = /^--\s*invariant\s*(?::.*)?$/i
-const isolationMarker = /^--\s*isolation(?:\s+level)?:?\s+(\w+(?:[\s_-]\w+)?)\s*$/i
 
 /** Throws an {@link OrderFileError} for a mistake. */
 export function parseOrderFile(text: string): OrderFile {
@@ -112,13 +108,13 @@ class FileParser {
 
   #readMarker(comment: string, offset: number): void {
     const line = this.#getLine(offset)
-    const [, name, autocommit] = sessionMarker.exec(comment) ?? []
-    const [, level] = isolationMarker.exec(comment) ?? []
+    const [, name, autocommit] = orderMarkers.session.exec(comment) ?? []
+    const [, level] = orderMarkers.isolation.exec(comment) ?? []
     if (name !== undefined) {
       const session = this.#findOrAddSession(name, line)
       session.isAutocommit ||= autocommit !== undefined
       this.#beginSection(offset, session.statements)
-    } else if (invariantMarker.test(comment)) this.#beginSection(offset, this.#invariants)
+    } else if (orderMarkers.invariant.test(comment)) this.#beginSection(offset, this.#invariants)
     else if (level !== undefined) {
       this.#level = parseIsolationLevel(level)
       if (this.#level !== undefined) return

@@ -201,9 +201,7 @@ export function viewOrder(database: OrderDatabase, choices: readonly OrderChoice
       return last?.state === 'failed' && last.isInTransaction
     }
     return database.processIds.map((id, session) =>
-      execution.isBusy(session) || hasFailed(session)
-        ? 'busy'
-        : (database.readTables(id) ?? 'locked'),
+      execution.isBusy(session) || hasFailed(session) ? 'busy' : database.readTables(id),
     )
   })
 }

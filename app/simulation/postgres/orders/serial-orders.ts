@@ -32,7 +32,8 @@ export function finishOrder(
 ): FinishedOrder {
   const execution = new OrderExecution(database, options).run(choose)
   const { sessions, invariants } = database.file
-  const tables = database.readTables() ?? []
+  const read = database.readTables()
+  const tables = typeof read === 'string' ? [] : read
   const tableObservations = observeTables(database, tables)
   return {
     execution,

@@ -1,0 +1,100 @@
+import { useEffect, useRef } from 'react'
+import type { OrderStep } from '../../../app/model/protocol/order-types.ts'
+import { HighlightedCode } from '../../base/controls/HighlightedCode.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { selectStep } from './order-search.ts'
+import { RowsTable } from './RowsTable.tsx'
+
+const maxResultRows = 8
+
+/** Shows the steps of an order from top to bottom, in one column for each session. */
+export function OrderSteps(props: {
+  sessions: readonly string[]
+  steps: readonly OrderStep[]
+  selected: number | null
+}) {
+  const { sessions, steps, selected } = props
+  const area = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (selected !== null)
+      area.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
+    <section ref={area} className="order-steps scroll" tabIndex={0} aria-label={t('races.order')}>
+      <table>
+        <thead>
+          <tr>
+            <th>
+              <span className="hidden-text">{t('races.stepColumn')}</span>
+            </th>
+            {sessions.map((name) => (
+              <th key={name}>{name}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {steps.map((step, index) => (
+            <tr
+              key={index}
+              aria-current={index === selected ? 'step' : undefined}
+              data-later={(selected !== null && index > selected) || undefined}
+              onClick={() => selectStep(index)}
+            >
+              <th scope="row">{index + 1}</th>
+              {sessions.map((name, session) => (
+                <td key={name}>{session === step.session && <StepCell step={step} />}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function StepCell({ step }: { step: OrderStep }) {
+  return (
+    <div className="order-step">
+      {step.continues ? (
+        <span className="dim">{t('orders.continues')}</span>
+      ) : (
+        <pre>
+          <HighlightedCode text={step.sql} language="sql" />
+        </pre>
+      )}
+      {step.line === null && <small className="dim">{t('races.added')}</small>}
+      <StepResult step={step} />
+    </div>
+  )
+}
+
+function StepResult({ step: { state, result, error, wait } }: { step: OrderStep }) {
+  if (error)
+    return (
+      <p className="step-error">
+        <Icon name="cross" size={13} />
+        {error.message} ({error.code})
+      </p>
+    )
+  if (result === undefined)
+    return (
+      <p className="step-wait">
+        <Icon name={state === 'pauses' ? 'pause' : 'lock'} size={13} />
+        {wait?.text ?? t('orders.pauses')}
+      </p>
+    )
+  const { columns, rows, tag } = result
+  if (columns.length === 0) return /\d$/.test(tag) && <small className="dim">{tag}</small>
+  if (rows.length > 1)
+    return (
+      <div className="step-rows">
+        <RowsTable table={result} maxRows={maxResultRows} />
+      </div>
+    )
+  // A function without a result, such as `pg_advisory_lock`, returns an empty text.
+  const values = rows[0]?.map((cell, i) => (cell === '' ? '' : `${columns[i]} = ${cell}`))
+  const text = values?.filter(Boolean).join(', ') ?? t('orders.noRows')
+  return text !== '' && <p className="step-values">{text}</p>
+}

@@ -1,0 +1,8 @@
+-- Create your tables and their rows here.
+
+
+-- session first
+
+
+-- session second
+
