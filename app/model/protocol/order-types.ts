@@ -8,7 +8,7 @@ export const orderLimits = { fileCharacters: 100_000, sessions: 3, defaultOrders
 /** The comments that divide a file or set its level. */
 export const orderMarkers = {
   session: /^--\s*session\s+([\p{L}\d_-]+):?(\s+autocommit)?\s*(?::.*)?$/iu,
-  invariant: /^--\s*invariant\s*(?::.*)?$/i,
+  invariant: /^--\s*invariants?\s*(?::.*)?$/i,
   isolation: /^--\s*isolation(?:\s+level)?:?\s+(\w+(?:[\s_-]\w+)?)\s*$/i,
 } as const
 

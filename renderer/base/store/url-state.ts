@@ -7,6 +7,7 @@ import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { isWorkspaceId, parseWorkspaceId } from '../../../app/contract/workspace-id.ts'
 import { type LabLayoutId, labLayoutIds } from './lab-layout.ts'
 import { findMainPage } from './main-pages.ts'
+import { parseRaceUrlHash } from './race-url.ts'
 
 /** Missing fields use the lab's defaults. */
 export interface LabUrlState {
@@ -30,7 +31,8 @@ const knobPrefix = 'knob.'
 /** Invalid parts of the hash are ignored. */
 export function parseLabUrlHash(hash: string): LabUrlState {
   const [path = '', query = ''] = hash.replace(/^#\/?/, '').split('?', 2)
-  if (!/^[a-z0-9][a-z0-9-]*$/.test(path) || findMainPage(hash) !== null) return { lab: null }
+  const isPage = findMainPage(hash) !== null || parseRaceUrlHash(hash) !== null
+  if (!/^[a-z0-9][a-z0-9-]*$/.test(path) || isPage) return { lab: null }
   const params = new URLSearchParams(query)
   const address: LabUrlState = { lab: path }
   const layout = labLayoutIds.find((id) => id === params.get('layout'))

@@ -4,6 +4,7 @@ import { Button } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import type { RaceAddress } from '../../base/store/race-url.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { useSaveOnPageLeave } from '../../base/store/save-on-page-leave.ts'
 import { useStore } from '../../create-store.ts'
@@ -24,7 +25,6 @@ import {
   raceFilesStore,
   watchRaceFiles,
 } from './race-files.ts'
-import type { RaceAddress } from './race-url.ts'
 import './races.css'
 
 const RaceEditor = createLazyComponent(async () => (await import('./RaceEditor.tsx')).RaceEditor)

@@ -2,11 +2,11 @@ import { formatShortcut, runCommand } from '../../base/commands/command-registry
 import { Button } from '../../base/controls/Button.tsx'
 import { Select } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { formatRaceUrlHash } from '../../base/store/race-url.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import { findRaceExample, getStartingText, ownFileName, raceExamples } from './race-examples.ts'
 import { editRaceFile, getRaceText, raceFilesStore } from './race-files.ts'
-import { formatRaceUrlHash } from './race-url.ts'
 
 function resetExample(name: string): void {
   const text = getRaceText(name)

@@ -8,8 +8,8 @@ import { parseAnswerUrlHash } from '../../../app/design/answer/answer-url.ts'
 import { parseInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { findChallenge, findOwnDesign } from '../../base/store/chapters.ts'
 import { findMainPage, type MainPage } from '../../base/store/main-pages.ts'
+import { parseRaceUrlHash } from '../../base/store/race-url.ts'
 import { parseLabUrlHash } from '../../base/store/url-state.ts'
-import { parseRaceUrlHash } from '../races/race-url.ts'
 import type { CardReviewRound } from './flashcard-store.ts'
 
 export interface AreaContext {

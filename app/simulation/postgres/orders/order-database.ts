@@ -42,12 +42,18 @@ select setval(format('%I.%I', schemaname, sequencename), moved) from (
 where moved between min_value and max_value - 1000;
 ${'begin; select pg_current_xact_id(); commit;'.repeat(20)}`
 
-export function describeSqlError({ message, hint, code }: DatabaseErrorFields): string {
-  const advice =
-    code === '25001' && message.includes('cannot run inside')
-      ? 'Add "autocommit" to the marker of its session, and remove any BEGIN.'
-      : hint
-  return `PostgreSQL: ${message}.${advice ? ` ${advice}` : ''}`
+function chooseAdvice({ message, hint, code }: DatabaseErrorFields): string | undefined {
+  if (code === '25001' && message.includes('cannot run inside'))
+    return 'Add "autocommit" to the marker of its session, and remove any BEGIN.'
+  if (code === '42P02') return 'Replace each parameter with a value.'
+  if (message === 'syntax error at or near ":"')
+    return 'A variable such as :name must be set by an earlier query of its session that ends with \\gset.'
+  return hint
+}
+
+export function describeSqlError(error: DatabaseErrorFields): string {
+  const advice = chooseAdvice(error)
+  return `PostgreSQL: ${error.message}.${advice ? ` ${advice}` : ''}`
 }
 
 export function findErrorLine(

@@ -123,7 +123,23 @@ class FileParser {
         `Unknown isolation level "${level}". The levels are ${levels}.`,
         line,
       )
-    }
+    } else this.#refuseMalformedMarker(comment, offset)
+  }
+
+  /** The statements after it would join the previous session, which could hide a race. */
+  #refuseMalformedMarker(comment: string, offset: number): void {
+    const [, word, name = ''] =
+      /^--\s*(session(?![a-z_])|invariants?\b)\s*([\w-]*)/i.exec(comment) ?? []
+    const beginsLine = this.#text.slice(0, offset).split('\n').at(-1)!.trim() === ''
+    if (word === undefined || !beginsLine) return
+    const isSession = word.toLowerCase() === 'session'
+    const named = this.#sessions.find((it) => it.name.toLowerCase() === name.toLowerCase())
+    if (this.#section === (isSession ? named?.statements : this.#invariants)) return
+    const marker = isSession ? '-- session NAME' : '-- invariant'
+    throw new OrderFileError(
+      `This comment looks like a marker. Write "${marker}" or "${marker}: any remark", or begin the comment with another word.`,
+      this.#getLine(offset),
+    )
   }
 
   /** A bug report often alternates between its sessions, so a name can appear again. */

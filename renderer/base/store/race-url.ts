@@ -1,4 +1,4 @@
-/** Parses and formats the addresses of the page, such as `#/races/lost-update`. */
+/** Parses and formats the addresses of Transactions in every order, such as `#/races/own`. */
 
 export interface RaceAddress {
   /** The example or the user's file. Without it, the page opens the latest one. */
