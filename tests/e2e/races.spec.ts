@@ -40,7 +40,7 @@ test('finds a deadlock, steps through it, and keeps each text', async ({ orrery 
 
   await test.step('stepping marks the rows that differ', async () => {
     await page.getByRole('button', { name: 'Next step' }).click()
-    await expect(rows).toContainText('second would read')
+    await expect(rows).toContainText('Session second would read')
     await expect(rows.locator('[data-differs]')).toHaveCount(0)
     await page.keyboard.press('ArrowRight')
     await expect(rows.locator('[data-differs] td:last-child')).toHaveText(['40', '50'])
@@ -85,7 +85,10 @@ test('finds a deadlock, steps through it, and keeps each text', async ({ orrery 
     await expect(result).toContainText('Can these transactions deadlock')
   })
 
-  await test.step('Search leads to the page', async () => {
+  await test.step('the ACID lesson and Search lead to the page', async () => {
+    await page.evaluate(() => location.assign('#acid-transactions'))
+    await page.getByRole('link', { name: 'run its transactions in every order' }).click()
+    await expect(lines).toContainText('from elsewhere')
     await page.getByRole('link', { name: 'Labs', exact: true }).click()
     await page.keyboard.press('ControlOrMeta+k')
     await page.keyboard.insertText('deadlock')

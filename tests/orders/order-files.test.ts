@@ -179,6 +179,18 @@ test('names the mode and the holder of each wait, also in a queue', async () => 
   ])
 })
 
+test('names the table and the holder when a foreign key has locked the parent', async () => {
+  const session = 'insert into orders (account) values (1); select from accounts for update;'
+  const { levels } = await search(`${readCommitted}${accounts}
+    create table orders (id serial primary key, account integer references accounts);
+    -- Session 1\n${session}\n-- Session 2\n${session}`)
+  const { kind, simplest } = levels[0]!.findings[0]!
+  expect([kind, simplest.steps.find(({ wait }) => wait)!.wait!.text]).toEqual([
+    'deadlock',
+    'Waits for a row of accounts that session 1 has locked or written (ShareLock on the transaction of session 1).',
+  ])
+})
+
 test('shows what each session would read after each step', async () => {
   const text = readCommitted + readExample('deadlock')
   const { choices, steps } = (await search(text)).levels[0]!.findings[0]!.simplest
@@ -192,6 +204,18 @@ test('shows what each session would read after each step', async () => {
   expect(views).toHaveLength(steps.length)
   expect(views[1]!.map(format)).toEqual(['1,40 2,50', '1,50 2,50'])
   expect(views[steps.findIndex(({ wait }) => wait)]!.map(format)).toContain('busy')
+})
+
+test('tells a read that would fail from one that would wait, and needs no table', async () => {
+  const viewLast = async (text: string, sessions: readonly number[], step: number) => {
+    const choices = sessions.map((session) => ({ session }))
+    const views = await viewOrderSteps(supervisor, { text, level: 'serializable', choices })
+    return (views as OrderViews)[step - 1]![1]
+  }
+  // The first doctor commits in step 7, which dooms the transaction of the second.
+  expect(await viewLast(readExample('write-skew'), [0, 0, 1, 1, 0], 7)).toBe('refused')
+  expect(await viewLast(twice(accounts, 'lock accounts;'), [0], 2)).toBe('locked')
+  expect(await viewLast(twice('', 'select 1;'), [0], 2)).toEqual([])
 })
 
 test('is inconclusive at its limit and when it is stopped, unless it has a finding', async () => {
@@ -234,6 +258,10 @@ test.each([
   ],
   ['-- session a\n\\timing\n-- session b\nselect 1;', '\\timing is not supported', 2],
   ['-- session a\n\\if :x\nselect 1;\n\\endif\n-- session b\nselect 1;', 'sets x', 2],
+  ['-- session a\nselect 1;\n-- session b again\nselect 1;', 'looks like a marker', 3],
+  ['-- session a\nselect 1;\n-- invariant of the sum\nselect true;', 'looks like a marker', 3],
+  ['-- session a\n-- session a reads\nselect $1;\n-- session b\nselect 1;', 'each parameter', 3],
+  ['-- session a\nselect :n;\n-- session b\nselect 1;', 'ends with \\gset', 2],
   ['-- isolation snapshot\n', 'Unknown isolation level', 1],
   ['-- session a\nvacuum;\n-- session b\nselect 1;', 'Add "autocommit"', 2],
   [

@@ -58,7 +58,7 @@ const tokens: readonly [scope: string, token: string][] = [
   // Monaco's own themes have colors for these, which would take precedence.
   ['string.sql', 'code-string'],
   ['operator.sql', 'ink2'],
-  ['predefined.sql', 'code-type'],
+  ['predefined.sql', 'code-keyword'],
 ]
 const colors: readonly [part: string, token: string][] = [
   ['editor.background', 'paper'],

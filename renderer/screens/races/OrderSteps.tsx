@@ -16,10 +16,11 @@ export function OrderSteps(props: {
 }) {
   const { sessions, steps, selected } = props
   const area = useRef<HTMLElement>(null)
+  const failed = steps.findIndex(({ error }) => error)
   useEffect(() => {
-    if (selected !== null)
-      area.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
-  }, [selected])
+    const rows = area.current!.querySelectorAll(':scope > table > tbody > tr')
+    rows[selected ?? failed]?.scrollIntoView({ block: 'nearest' })
+  }, [selected, failed])
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section ref={area} className="order-steps scroll" tabIndex={0} aria-label={t('races.order')}>
@@ -30,7 +31,7 @@ export function OrderSteps(props: {
               <span className="hidden-text">{t('races.stepColumn')}</span>
             </th>
             {sessions.map((name) => (
-              <th key={name}>{name}</th>
+              <th key={name}>{t('races.session', { name })}</th>
             ))}
           </tr>
         </thead>
@@ -55,16 +56,19 @@ export function OrderSteps(props: {
 }
 
 function StepCell({ step }: { step: OrderStep }) {
+  const { tag = '', columns = [] } = step.result ?? {}
+  const hasCount = columns.length === 0 && /\d$/.test(tag)
+  const remark = step.line === null ? t('races.added') : hasCount && tag
   return (
     <div className="order-step">
-      {step.continues ? (
-        <span className="dim">{t('orders.continues')}</span>
-      ) : (
-        <pre>
+      <pre>
+        {step.continues ? (
+          t('orders.continues')
+        ) : (
           <HighlightedCode text={step.sql} language="sql" />
-        </pre>
-      )}
-      {step.line === null && <small className="dim">{t('races.added')}</small>}
+        )}
+        {remark && <small className="dim"> {remark}</small>}
+      </pre>
       <StepResult step={step} />
     </div>
   )
@@ -85,8 +89,8 @@ function StepResult({ step: { state, result, error, wait } }: { step: OrderStep 
         {wait?.text ?? t('orders.pauses')}
       </p>
     )
-  const { columns, rows, tag } = result
-  if (columns.length === 0) return /\d$/.test(tag) && <small className="dim">{tag}</small>
+  const { columns, rows } = result
+  if (columns.length === 0) return null
   if (rows.length > 1)
     return (
       <div className="step-rows">

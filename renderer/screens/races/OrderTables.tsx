@@ -1,4 +1,5 @@
 /** The rows below an order: those that each session sees after a step, or those that remain. */
+import { useEffect, useRef } from 'react'
 import type {
   OrderProblem,
   OrderStep,
@@ -57,11 +58,16 @@ export function SessionViews(props: {
   views: OrderViews | OrderProblem | 'loading'
 }) {
   const { sessions, steps, views: all } = props
+  const area = useRef<HTMLDivElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these determine the marked rows
+  useEffect(() => {
+    area.current?.querySelector('[data-differs]')?.scrollIntoView({ block: 'nearest' })
+  }, [all, steps.length])
   if (all === 'loading') return <p className="race-note dim">{t('races.loadingRows')}</p>
   if ('message' in all) return <p className="race-note">{all.message}</p>
   const views = all[steps.length - 1] ?? []
   return (
-    <div className="session-views">
+    <div ref={area} className="session-views">
       {views.map((view, session) => {
         const state = steps.findLast((step) => step.session === session)?.state ?? 'done'
         return (

@@ -7,19 +7,33 @@ import { OrderDatabase } from './order-database.ts'
 
 const rowLockTypes = ['transactionid', 'tuple', 'spectoken']
 
-export function describeWait(database: OrderDatabase, processId: number): OrderWait {
+/** A name such as `1` or `a` does not read as a name in a sentence. */
+const formatSession = (name: string): string => (/^(\d|.$)/.test(name) ? `session ${name}` : name)
+
+/** PostgreSQL does not always record the table of a row, but a locking query names it. */
+function narrowTables(candidates: readonly string[], sql: string): readonly string[] {
+  if (!/^select\b.*\bfor\s+(update|share|no\s+key|key)\b/is.test(sql)) return candidates
+  const words = new Set(sql.toLowerCase().match(/\w+/g))
+  const named = candidates.filter((name) => words.has(name.toLowerCase()))
+  return named.length > 0 ? named : candidates
+}
+
+export function describeWait(database: OrderDatabase, processId: number, sql: string): OrderWait {
   const lock = database.port.findAwaitedLock(processId)
   if (lock === null) return { holders: [], text: 'Waits for another transaction to end.' }
   const { type, mode, key, relationIds, blockerIds, isQueued } = lock
   const holders = blockerIds.flatMap(
     (id) => database.file.sessions[database.processIds.indexOf(id)]?.name ?? [],
   )
-  const who = formatList(holders)
+  const who = formatList(holders.map(formatSession))
   const [names, modes] = database.observe(`
-    select relname from pg_class where oid = any ('{${relationIds}}') and relkind <> 'i' order by 1;
+    select relname, relkind from pg_class where oid = any ('{${relationIds}}') and relkind <> 'i' order by 1;
     select pid, mode, granted from pg_locks
     where relation = any ('{${relationIds}}') and locktype = 'relation' and pid = any ('{${blockerIds}}')`)
-  const tables = names!.rows.map(([name]) => name).join(' or ')
+  const candidates = names!.rows
+    .filter(([, kind]) => kind !== 'S' || type === 'relation')
+    .map(([name]) => name!)
+  const tables = narrowTables(candidates, sql).join(' or ')
   // A session can hold several modes, of which the strongest one is in the way.
   const theirs = modes!.rows
     .filter(([, , granted]) => (granted === 't') !== isQueued)

@@ -189,7 +189,7 @@ export class OrderExecution {
       this.#blockers.set(index, blockers)
       const state = reply.cause === 'pause' ? 'pauses' : 'waits'
       const isDescribed = state === 'waits' && this.#options.describesWaits
-      const wait = isDescribed && { wait: describeWait(database, session.processId) }
+      const wait = isDescribed && { wait: describeWait(database, session.processId, sql) }
       const { isInTransaction } = session
       this.steps.push({ ...step, state, rowOperations: 0, isInTransaction, ...wait })
       return
