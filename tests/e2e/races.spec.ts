@@ -87,7 +87,13 @@ test('finds a deadlock, steps through it, and keeps each text', async ({ orrery 
 
   await test.step('the ACID lesson and Search lead to the page', async () => {
     await page.evaluate(() => location.assign('#acid-transactions'))
-    await page.getByRole('link', { name: 'run its transactions in every order' }).click()
+    const link = page.getByRole('link', { name: 'run its transactions in every order' })
+    // A prediction hides the rest of the lesson until its answer is shown.
+    await expect(async () => {
+      await page.keyboard.press('u')
+      await expect(link).toBeVisible({ timeout: 2_000 })
+    }).toPass({ timeout: 60_000 })
+    await link.click()
     await expect(lines).toContainText('from elsewhere')
     await page.getByRole('link', { name: 'Labs', exact: true }).click()
     await page.keyboard.press('ControlOrMeta+k')

@@ -52,7 +52,6 @@ export function OrderResult({ search, isOutdated }: { search: OrderSearch; isOut
       {search.isRunning && (
         <p className="race-progress dim num">
           {t('races.progress', { orders: search.orders })}
-          <span className="busy-line" />
         </p>
       )}
       {level && <p className="race-tried dim">{describeTriedOrders(translate, level)}</p>}
