@@ -50,9 +50,7 @@ export function OrderResult({ search, isOutdated }: { search: OrderSearch; isOut
         </ul>
       </div>
       {search.isRunning && (
-        <p className="race-progress dim num">
-          {t('races.progress', { orders: search.orders })}
-        </p>
+        <p className="race-progress dim num">{t('races.progress', { orders: search.orders })}</p>
       )}
       {level && <p className="race-tried dim">{describeTriedOrders(translate, level)}</p>}
       {level && finding && <Finding sessions={search.sessions} level={level} finding={finding} />}

@@ -59,7 +59,6 @@ export function SessionViews(props: {
 }) {
   const { sessions, steps, views: all } = props
   const area = useRef<HTMLDivElement>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: these determine the marked rows
   useEffect(() => {
     area.current?.querySelector('[data-differs]')?.scrollIntoView({ block: 'nearest' })
   }, [all, steps.length])

@@ -82,7 +82,6 @@ export function RaceEditor(props: {
     setEditor(created)
     return () => created.dispose()
   }, [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the model reads the stored text
   useEffect(() => {
     if (editor === null) return
     const model = updateModel(name)

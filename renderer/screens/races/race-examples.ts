@@ -1,5 +1,4 @@
 /** The texts that the page offers before the user has edited them. */
-import ownStartingText from './own.sql?raw'
 
 export interface RaceExample {
   readonly name: string
@@ -7,11 +6,14 @@ export interface RaceExample {
   readonly text: string
 }
 
-const files = import.meta.glob<string>('../../../resources/races/*.sql', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-})
+const { './own.sql': ownStartingText, ...files } = import.meta.glob<string>(
+  ['./own.sql', '../../../resources/races/*.sql'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+)
 
 /** The first line of an example is a comment with its title. */
 export const raceExamples: readonly RaceExample[] = Object.entries(files)
@@ -29,4 +31,4 @@ export const findRaceExample = (name: string): RaceExample | undefined =>
   raceExamples.find((example) => example.name === name)
 
 export const getStartingText = (name: string): string =>
-  findRaceExample(name)?.text ?? ownStartingText
+  findRaceExample(name)?.text ?? ownStartingText!

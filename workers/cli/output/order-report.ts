@@ -18,7 +18,7 @@ import type {
 import { isFailingKind } from '../../../app/model/protocol/order-types.ts'
 import { formatRow } from '../../../app/simulation/postgres/orders/order-outcome.ts'
 import { wrapText } from './table.ts'
-import { Terminal } from './terminal.ts'
+import type { Terminal } from './terminal.ts'
 
 const t: OrderTranslator = createTranslator({ locale: 'en', messages })
 

@@ -3,7 +3,7 @@
 import { formatList } from '../../../model/lab/name-suggestions.ts'
 import type { OrderWait } from '../../../model/protocol/order-types.ts'
 import { lockModes } from '../wire/cluster-interface.ts'
-import { OrderDatabase } from './order-database.ts'
+import type { OrderDatabase } from './order-database.ts'
 
 const rowLockTypes = ['transactionid', 'tuple', 'spectoken']
 

@@ -54,7 +54,7 @@ export function describeSessionEnd(
 ): SessionEnd {
   const transactions = listTransactions(steps, session)
   const last = transactions.at(-1) ?? []
-  const earlierLength = transactions.at(-2)?.at(-1)!.position ?? 0
+  const earlierLength = transactions.at(-2)?.at(-1)?.position ?? 0
   const failure =
     last.at(-1)?.sql === 'rollback' && last.at(-1)!.line === null ? last.at(-2) : last.at(-1)
   if (failure?.error) return { length: earlierLength, failure }

@@ -10,7 +10,7 @@ import { findingKinds, isFailingKind } from '../../../model/protocol/order-types
 import { classifyStatement } from '../sql/classify-statement.ts'
 import type { ExecutedStep, ExecutionOptions } from './execute-order.ts'
 import { followChoices, OrderExecution } from './execute-order.ts'
-import { describeSqlError, findErrorLine, OrderDatabase } from './order-database.ts'
+import { describeSqlError, findErrorLine, type OrderDatabase } from './order-database.ts'
 import { OrderFileError } from './parse-order-file.ts'
 import type { FinishedOrder } from './serial-orders.ts'
 import { finishOrder, isSatisfied, SerialOrders } from './serial-orders.ts'

@@ -4,7 +4,7 @@ import type { TableRows } from '../../../model/protocol/order-types.ts'
 import type { TextQueryResult } from '../wire/query-as-text.ts'
 import type { Chooser, ExecutionOptions } from './execute-order.ts'
 import { followChoices, OrderExecution } from './execute-order.ts'
-import { OrderDatabase } from './order-database.ts'
+import type { OrderDatabase } from './order-database.ts'
 import type { Outcome, SessionEnd } from './order-outcome.ts'
 import {
   describeDifferences,
