@@ -166,6 +166,18 @@ test('a window follows the transactions of another, and a conflict keeps both', 
   expect(readCopies()).toEqual(['-- online'])
 })
 
+test('an export contains the transactions, and an open page shows imported ones', async () => {
+  const source = await startWindow(openApp(createDataFolder({ 'races/own.sql': '-- mine' })))
+  const { first, second } = await startTwoWindows()
+  second.watchRaceFiles()
+  await source.client.startExport()
+  await first.client.uploadImport({ offset: 0, ...(await source.client.readExport({ offset: 0 })) })
+  const { files } = await first.client.previewImport()
+  expect(files).toContainEqual(expect.objectContaining({ file: 'races/own.sql', hasCode: true }))
+  await first.client.applyImport({})
+  await expect.poll(() => second.getRaceText('own'), soon).toBe('-- mine')
+})
+
 test('code that was typed offline counts as saved when the connection is back', async () => {
   const app = openApp(createDataFolder())
   const window = await startWindow(app)
