@@ -28,7 +28,12 @@ const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
 const supervisor = createRealSupervisor(0, 2)
 afterAll(() => supervisor.close())
 
-async function judge(id: string, { stage, changes = {} }: Omit<NamedBoard, 'name'>, trial: string) {
+async function judge(
+  id: string,
+  { stage, changes = {} }: Omit<NamedBoard, 'name'>,
+  trial: string,
+  ignoredCheck = '',
+) {
   const challenge = challenges.find((item) => item.id === id)!
   const board = changeBoard(getReferenceBoard(challenge, stage), changes)
   const drawn = buildBoardDesign(getKit(challenge), board, stage)
@@ -37,7 +42,10 @@ async function judge(id: string, { stage, changes = {} }: Omit<NamedBoard, 'name
     { challenge, files: drawn.files, stage, practice: { trials: [trial], seed: 1 } },
     { run: new DesignRunGroup(supervisor).run, onDecisiveRun: (run) => runs.push(run) },
   )
-  const { measurements, failure } = explainRun(runs[0]!, drawn)
+  const { report } = runs[0]!
+  const checks = report.result.checks.filter((check) => check.id !== ignoredCheck)
+  const run = { ...runs[0]!, report: { ...report, result: { ...report.result, checks } } }
+  const { measurements, failure } = explainRun(run, drawn)
   return {
     verdict,
     mark: failure && markFailure(analyzeBoard(drawn.kit, board, stage), failure),
@@ -172,7 +180,7 @@ test('does not blame a backlog for slow redirects', { timeout }, async () => {
   const changes = {
     'system.services.api': { replicas: 6, zones: ['a', 'b', 'c'], database: 'main' },
     'system.databases.main.readReplicas': null,
-    'system.logs.clicks.partitions': 4,
+    'system.logs.clicks.partitions': 1,
     'routes.findLink': [sharedCache('code', 2000)],
     'routes.countClicks.1.partitionKey': 'code',
   }
@@ -180,6 +188,8 @@ test('does not blame a backlog for slow redirects', { timeout }, async () => {
     'url-shortener',
     { stage: 4, changes },
     'clicks',
+    // The backlog does explain why the counts are late.
+    'click-counts',
   )
   expect(measurements.exhausted).toMatchObject({ resource: 'consumers' })
   expect(failure).toMatchObject({ requirement: 'latency', operation: 'resolve' })
@@ -192,9 +202,11 @@ test('marks a database on which redirects wait', { timeout }, async () => {
     { stage: 4, changes: { 'routes.countClicks.1': null } },
     'clicks',
   )
+  // The first slow redirect has joined a batch, so the failed call belongs to another request.
   expect(failure).toMatchObject({
     requirement: 'latency',
-    places: [{ machine: { name: 'analytics' } }, { route: 'countClicks' }],
+    places: [{ machine: { name: 'analytics' } }],
+    findings: [{ kind: 'unavailable', name: 'analytics' }],
   })
 })
 

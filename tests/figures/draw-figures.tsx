@@ -9,7 +9,7 @@ import { resolveRunReference } from '../../app/content/lesson/resolve-run-refere
 import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { LabDescription } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
-import { type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { FigureDrawing } from '../../renderer/panes/figure/FigureDrawing.tsx'
 import { clamp, createFrame, FigureRun } from '../../renderer/panes/figure/frame.ts'
 import {

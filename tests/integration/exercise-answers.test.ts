@@ -84,9 +84,9 @@ test('stores each answer separately and resets only that answer', async () => {
 
   const { removed } = await client.resetFile(charge)
   expect(removed).toEqual({ ...first, [file]: '// stale window' })
-  expect(await readAnswers()).toEqual([{}, { [file]: '// second' }])
+  expect(await readAnswers()).toEqual([{}, { [file]: '// second' }, {}])
   expect((await client.resetFile({ lab })).removed).toEqual({ [file]: '// free play' })
-  expect(await readAnswers()).toEqual([{}, { [file]: '// second' }])
+  expect(await readAnswers()).toEqual([{}, { [file]: '// second' }, {}])
 })
 
 test('refuses changes to the environment, and ignores those of another editor', async () => {
@@ -133,10 +133,12 @@ test('solving one exercise does not solve another', async () => {
   const starting = await run({ ...charge, variant: 'starting-code', code })
   expect(starting.result.checks[0]?.witness?.because).toContain('was not charged')
 
-  // An exercise without `editable` still uses the lab's own edits.
-  expect((await grade({ lab, exercise: 'shared' })).solved).toBe(true)
+  // An exercise without `editable` has its own answer too.
+  const shared = { lab, exercise: 'shared' }
   await client.saveFile({ lab, file, text: startingShop })
-  expect((await grade({ lab, exercise: 'shared' })).solved).toBe(false)
+  expect((await grade(shared)).solved).toBe(true)
+  await client.saveFile({ ...shared, file, text: startingShop })
+  expect((await grade(shared)).solved).toBe(false)
 })
 
 test('a sweep runs the answer instead of the edits of the lab', async () => {
@@ -212,7 +214,7 @@ test("a further variant's edits have their own folder, consent, and backups", as
 test('copying a lab copies its answers', async () => {
   const { client, readAnswers } = openApp({ 'answers/payment/charge/shop.ts': solution })
   const copy = await client.copyLab({ lab })
-  expect(await readAnswers({ lab: copy.lab })).toEqual([{ [file]: solution }, {}])
+  expect(await readAnswers({ lab: copy.lab })).toEqual([{ [file]: solution }, {}, {}])
   await client.resetFile({ lab: copy.lab, exercise: 'charge' })
-  expect(await readAnswers()).toEqual([{ [file]: solution }, {}])
+  expect(await readAnswers()).toEqual([{ [file]: solution }, {}, {}])
 })

@@ -36,7 +36,7 @@ const checks = `import { always } from 'orrery'
     run.requests().filter(({ result }) => result === 2).map(() => ({ because: 'it is 2' })))]`
 
 test('the HTTP template passes its crash sweep, and the tutorial bug fails it', async () => {
-  expect((await orrery('new', 'web', '--template', 'grpc')).error).toContain('basic, http, webhook')
+  expect((await orrery('new', 'web', '--template', 'grpc')).error).toContain('basic, http, api')
   expect((await orrery('new', 'web', '--template', 'http')).code).toBe(0)
   expect((await orrery('run', 'web', '--fail-on-violation')).code).toBe(0)
   expect((await orrery('sweep', 'web', '--crash-points', '--fail-on-violation')).code).toBe(0)

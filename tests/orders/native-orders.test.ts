@@ -9,7 +9,7 @@ import type { ExecutedStep } from '../../app/simulation/postgres/orders/execute-
 import { OrderExecution } from '../../app/simulation/postgres/orders/execute-order.ts'
 import { OrderDatabase } from '../../app/simulation/postgres/orders/order-database.ts'
 import { parseOrderFile } from '../../app/simulation/postgres/orders/parse-order-file.ts'
-import { bootPostgres, EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
+import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
 import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixtures.ts'
 import { toRestorableCluster } from '../../workers/postgres/restorable-cluster.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'

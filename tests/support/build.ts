@@ -3,7 +3,7 @@
 import { execFile, spawn } from 'node:child_process'
 import path from 'node:path'
 import { createSupervisor } from '../../app/judge/create-supervisor.ts'
-import { type Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { repositoryRoot } from './source-files.ts'
 

@@ -2,7 +2,7 @@
 
 import type { RestorableCluster } from '../../app/simulation/postgres/orders/order-database.ts'
 import { OrderFileError } from '../../app/simulation/postgres/orders/parse-order-file.ts'
-import { EmbeddedDatabase } from './embedded/database.ts'
+import type { EmbeddedDatabase } from './embedded/database.ts'
 
 export function toRestorableCluster(database: EmbeddedDatabase): RestorableCluster {
   database.port.watch = null

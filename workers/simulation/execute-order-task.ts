@@ -22,7 +22,7 @@ import { OrderSearch, viewOrder } from '../../app/simulation/postgres/orders/sea
 import { findPgExtensionBundles } from '../../app/simulation/postgres/sql/supported-extensions.ts'
 import { toRestorableCluster } from '../postgres/restorable-cluster.ts'
 import type { SimulationThreadMessage } from './messages.ts'
-import { SimulationRunner } from './simulation-runner.ts'
+import type { SimulationRunner } from './simulation-runner.ts'
 import { reportRunPhase } from './single-run.ts'
 
 type Post = (message: SimulationThreadMessage) => void

@@ -204,13 +204,28 @@ export const observeBlockedStart: Rule = (evidence) => {
 const namesService = ({ output }: Step, service: string): boolean =>
   output.split(/[^\w-]+/).includes(service)
 
+/** A request that joins a batch gets the error of a call that another request has made. */
+const findSharedCall = ({ past }: Evidence, request: Step): Step | undefined =>
+  past.findLast(
+    ({ from, isError, endEvent, output }) =>
+      from === request.to &&
+      isError &&
+      endEvent > request.event &&
+      endEvent < request.endEvent &&
+      request.output.includes(output),
+  )
+
 /** A request met an error, possibly at a machine that was down and had no substitute. */
 export const observeError: Rule = (evidence) => {
   const { run, trace, outages, anchor, locate } = evidence
   const attempt = anchor.isError ? anchor : findFirstAttempt(evidence)
-  const failed = listSiblings(evidence, attempt).findLast(
-    (step) => hasFailed(step) && step.event < attempt.endEvent,
-  )
+  const findFailed = (request: Step) =>
+    listSiblings(evidence, request).findLast(
+      (step) => hasFailed(step) && step.event < request.endEvent,
+    )
+  const last = findFailed(attempt)
+  const batch = last === attempt ? findSharedCall(evidence, attempt) : undefined
+  const failed = batch ? findFailed(batch) : last
   if (failed === undefined) return undefined
   const { machines } = run.design.system
   const crashes = outages

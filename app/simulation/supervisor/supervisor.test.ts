@@ -14,7 +14,7 @@ import type { TaskDoneReport } from '../../model/protocol/task-types.ts'
 import type { TrialResult } from '../judging/exercise/tasks.ts'
 import type { LabProcess, LabProcessExit, SupervisorClock } from './lab-process-interface.ts'
 import { createSqlErrorResult } from './sql-query-router.ts'
-import { type SupervisorOptions } from './supervisor.ts'
+import type { SupervisorOptions } from './supervisor.ts'
 
 /** A fake clock that runs tasks in order when the test advances it. */
 class FakeClock implements SupervisorClock {

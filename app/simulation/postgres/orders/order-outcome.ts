@@ -3,7 +3,7 @@
 import { formatList } from '../../../model/lab/name-suggestions.ts'
 import type { TableRows, TextRows } from '../../../model/protocol/order-types.ts'
 import type { ExecutedStep } from './execute-order.ts'
-import { OrderDatabase } from './order-database.ts'
+import type { OrderDatabase } from './order-database.ts'
 
 /** The rows of one statement or one table. */
 export interface Observation extends TextRows {
