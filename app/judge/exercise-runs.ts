@@ -5,6 +5,8 @@ import type { LabFileMap } from '../model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../model/protocol/exercise-types.ts'
 import type { RunProblem, RunSpec } from '../model/protocol/run-types.ts'
 import type { TaskDoneReport } from '../model/protocol/task-types.ts'
+import type { Fault } from '../model/sdk/orrery.d.ts'
+import { isWarmUp } from '../simulation/judging/exercise/plan-grading-runs.ts'
 import type { GradedCode } from '../simulation/judging/exercise/resolve-graded-code.ts'
 import type {
   ExerciseOutline,
@@ -12,6 +14,7 @@ import type {
   TrialResult,
   TrialTask,
 } from '../simulation/judging/exercise/tasks.ts'
+import type { ProbeRequest } from '../simulation/judging/races/race-probe.ts'
 import type { RecordedRun } from '../simulation/supervisor/run-store.ts'
 import type { ExerciseCase, RunSettings } from './exercise-cases.ts'
 import type { Plan } from './plan.ts'
@@ -50,6 +53,8 @@ export function* planOutline({ lab, exercise }: ExerciseSubmission): ExercisePla
 const formatSettings = ({ scenario, seed, knobs, faults, withoutScenarioFaults }: RunSettings) =>
   stringifyLosslessJson([scenario, seed, knobs, faults, withoutScenarioFaults])
 
+type TrialOptions = Pick<TrialTask, 'removesRaces' | 'probe'>
+
 export class ExerciseRuns {
   /** The number of events in the runs so far. */
   events = 0
@@ -70,14 +75,14 @@ export class ExerciseRuns {
     this.#casesBySettings = Map.groupBy(cases, ({ settings }) => formatSettings(settings))
   }
 
-  *runAnswer(settings: RunSettings, { removesRaces = false } = {}): ExercisePlan<TrialResult> {
-    const { result, error } = yield* this.#run(this.code.answer, settings, removesRaces)
+  *runAnswer(settings: RunSettings, options: TrialOptions = {}): ExercisePlan<TrialResult> {
+    const { result, error } = yield* this.#run(this.code.answer, settings, options)
     if (result === null) throw new GradingInterrupted(error!, settings)
     return result
   }
 
-  *runReference(settings: RunSettings): ExercisePlan<TrialResult> {
-    const { result, error } = yield* this.#run(this.code.reference!, settings, false)
+  *runReference(settings: RunSettings, options: TrialOptions = {}): ExercisePlan<TrialResult> {
+    const { result, error } = yield* this.#run(this.code.reference!, settings, options)
     if (result !== null) return result
     if (error!.code === 'stopped') throw new GradingInterrupted(error!)
     const file = `${this.outline.folder}/exercises.ts`
@@ -99,19 +104,42 @@ export class ExerciseRuns {
     return { ...subject, code, scenario, seed, knobs, faults, withoutScenarioFaults }
   }
 
+  /** The search for races begins from the first seeds, and from their duplicated messages. */
+  #requestInterruptions(code: LabFileMap, settings: RunSettings): ProbeRequest | undefined {
+    if (isWarmUp(this.outline.exercise) || this.submission.scope === 'declared-trials')
+      return undefined
+    const findCase = (faults: readonly Fault[]) =>
+      this.#casesBySettings
+        .get(formatSettings({ ...settings, faults }))
+        ?.find((it) => it.isFirstSeed)
+    const onlyDuplicates =
+      settings.faults.at(-1)?.kind === 'duplicate' && findCase(settings.faults) === undefined
+    if (!findCase(onlyDuplicates ? settings.faults.slice(0, -1) : settings.faults)) return undefined
+    return { interruptions: { ownLines: listNewLines(code, this.code.start), onlyDuplicates } }
+  }
+
   /** A run records whatever any case needs from it, so that equal settings make equal tasks. */
-  *#run(code: LabFileMap, settings: RunSettings, removesRaces: boolean) {
+  *#run(code: LabFileMap, settings: RunSettings, options: TrialOptions) {
     const cases = this.#casesBySettings.get(formatSettings(settings)) ?? []
     const run: TrialTask = {
       kind: 'trial',
       ...this.#createSpec(code, settings),
       plansCrashes: cases.some(({ settings }) => settings.withoutScenarioFaults),
       drawsDefaultFaults: cases.some(({ kind }) => kind === 'faults'),
-      removesRaces,
+      probe: this.#requestInterruptions(code, settings),
+      ...options,
     }
     const report = (yield* planRun<ExerciseRun, ExerciseRunResult>(run)) as TaskDoneReport
     const result = report.result as TrialResult | null
     this.events += result?.outcome.events ?? 0
     return { result, error: report.error }
   }
+}
+
+/** Returns `file:line` for each line whose text is not in the starting code. */
+function listNewLines(code: LabFileMap, start: LabFileMap): string[] {
+  return Object.entries(code).flatMap(([file, text]) => {
+    const known = new Set(start[file]?.split('\n').map((line) => line.trim()))
+    return text.split('\n').flatMap((line, i) => (known.has(line.trim()) ? [] : `${file}:${i + 1}`))
+  })
 }

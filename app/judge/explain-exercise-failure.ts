@@ -70,7 +70,10 @@ function* tellFailure(
   const ownFiles = listOwnFiles(runs, supplied)
   const trace = readTrace({ parts })
   const { changes, shapes, caughtBugs = [] } = done
-  const { event, because } = failed
+  const { because } = failed
+  // Only a run with a trace finds the commit that has broken a SQL check.
+  const traced = done.result.checks.find(({ name }) => name === failed.check)
+  const event = traced?.witness?.because === because ? traced.witness.event : failed.event
   const check = outcome.checks.find(({ name }) => name === failed.check)
   const story = tellStory(
     { trace, changes, shapes, ownFiles, readFile: (file) => files[file] },

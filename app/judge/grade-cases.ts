@@ -30,6 +30,7 @@ import type { Failure, Rejection } from './exercise-failure.ts'
 import { describeFailedRun, findAbort } from './exercise-failure.ts'
 import type { ExercisePlan, ExerciseRuns } from './exercise-runs.ts'
 import { planInOrder } from './plan.ts'
+import type { SearchBaseline } from './plan-race-search.ts'
 import type { RuledRun } from './rules.ts'
 import { listBrokenRules } from './rules.ts'
 import type { TrialLabel } from './trial-log.ts'
@@ -62,6 +63,8 @@ export class CaseGrader {
   readonly waived: FailedExerciseRun[] = []
   /** The runs in which transactions could have overlapped. */
   readonly raceCandidates: RaceCandidate[] = []
+  /** The runs from which the search for races begins. */
+  readonly baselines: SearchBaseline[] = []
   measured: readonly ExerciseTargetMeasurement[] = []
   readonly #runs: ExerciseRuns
   readonly #exercise: PlainExercise
@@ -206,7 +209,8 @@ export class CaseGrader {
   }
 
   *#runAnswer({ position }: ExerciseCase, trial: TrialLabel, settings: RunSettings) {
-    const { outcome, crashPlans } = yield* this.#runs.runAnswer(settings)
+    const { outcome, crashPlans, probe } = yield* this.#runs.runAnswer(settings)
+    if (probe !== undefined) this.baselines.push({ settings, probe })
     // The race tests are selected by the order of the trials, and not by that of grading.
     const rank = position * maxRunsPerCase + this.#graded.length
     const candidate = createRaceCandidate(rank, settings, outcome)

@@ -1,7 +1,8 @@
-/** Repeats a few runs of an answer with overlapping transactions. */
+/** Repeats a few runs of an answer with overlapping transactions, and then searches for races. */
 
 import type { FailedExerciseRun } from '../model/protocol/exercise-types.ts'
 import type { RaceCandidate, RaceTestSummary } from '../model/protocol/race-types.ts'
+import type { CheckResult } from '../model/protocol/run-types.ts'
 import { isCheckViolated } from '../model/protocol/run-types.ts'
 import { isInvariant, isSuspended } from '../simulation/judging/exercise/find-grading-failure.ts'
 import {
@@ -17,12 +18,14 @@ import {
 import type { RunSettings } from './exercise-cases.ts'
 import type { Rejection } from './exercise-failure.ts'
 import { describeFailedRun } from './exercise-failure.ts'
-import type { ExercisePlan } from './exercise-runs.ts'
+import type { ExercisePlan, ExerciseRun, ExerciseRunResult } from './exercise-runs.ts'
 import { type ExerciseRuns, GradingInterrupted } from './exercise-runs.ts'
 import { planInOrder } from './plan.ts'
+import type { FoundRace, SearchBaseline } from './plan-race-search.ts'
+import { RaceSearch, toProbedRun } from './plan-race-search.ts'
 
 export class RaceGrader {
-  /** Null unless a race test was planned. */
+  /** Null unless something could have raced. */
   summary: RaceTestSummary | null = null
   /** The races that the reference solution has too. */
   readonly waived: FailedExerciseRun[] = []
@@ -32,7 +35,55 @@ export class RaceGrader {
     this.#runs = runs
   }
 
-  *grade(candidates: readonly RaceCandidate[]): ExercisePlan<Rejection | null> {
+  *grade(
+    candidates: readonly RaceCandidate[],
+    baselines: readonly SearchBaseline[],
+  ): ExercisePlan<Rejection | null> {
+    return (yield* this.#gradeTests(candidates)) ?? (yield* this.#search(baselines))
+  }
+
+  *#search(baselines: readonly SearchBaseline[]): ExercisePlan<Rejection | null> {
+    const search = this.#createSearch('runAnswer')
+    const race = yield* search.search(baselines, (found) => this.#countsAgainstAnswer(found))
+    const { summary } = search
+    if (summary.orders > 0)
+      this.summary = { runs: 0, untested: null, ...this.summary, search: summary }
+    const failure = race?.failures.find(({ check }) => !this.#isWaived(check))
+    return failure
+      ? { trial: raceTrialName, failed: describeFailedRun(race!.settings, null, failure) }
+      : null
+  }
+
+  #isWaived(check: string): boolean {
+    return this.waived.some((run) => run.check === check)
+  }
+
+  #createSearch(method: 'runAnswer' | 'runReference', onlyCheck?: string) {
+    const runs = this.#runs
+    const counts = ({ name, id }: CheckResult) =>
+      name === (onlyCheck ?? name) &&
+      !isSuspended(runs.outline.exercise, name, id) &&
+      !this.#isWaived(name)
+    return new RaceSearch<ExerciseRun, ExerciseRunResult>(function* (settings, probe) {
+      return toProbedRun(yield* runs[method](settings, { probe }), counts)
+    })
+  }
+
+  /** A hold fits only one program, so the reference solution gets a search of its own. */
+  *#countsAgainstAnswer({ baseline, settings, failures }: FoundRace): ExercisePlan<boolean> {
+    if (this.#runs.code.reference === null) return true
+    const { probe } = yield* this.#runs.runReference(baseline)
+    const baselines = probe ? [{ settings: baseline, probe }] : []
+    for (const failure of failures) {
+      if (this.#isWaived(failure.check)) continue
+      const same = yield* this.#createSearch('runReference', failure.check).search(baselines)
+      if (same === null) return true
+      this.waived.push(describeFailedRun(settings, null, failure))
+    }
+    return false
+  }
+
+  *#gradeTests(candidates: readonly RaceCandidate[]): ExercisePlan<Rejection | null> {
     const { spec, exercise } = this.#runs.outline
     const selected = selectRaceCandidates(candidates).map(({ settings }) => settings)
     const tests = [...planDeclaredRaces(spec, exercise), ...selected]

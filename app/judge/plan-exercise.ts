@@ -121,6 +121,6 @@ function* gradeAll(
   return (
     (yield* grader.gradeLastResorts()) ??
     (scope === undefined ? yield* grader.gradeUntestedRequirements() : null) ??
-    (omitsRaces ? null : yield* races.grade(grader.raceCandidates))
+    (omitsRaces ? null : yield* races.grade(grader.raceCandidates, grader.baselines))
   )
 }

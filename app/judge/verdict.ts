@@ -3,9 +3,11 @@
  * stored and documented, and the functions below derive the verdict from it. The window shows it
  * with `renderer/panes/verdict`, and the terminal with `workers/cli/output/format-verdict.ts`.
  */
+
 import type { DesignVerdict, RequirementResult } from '../design/challenge/verdict-types.ts'
 import type { ModelTestResult, TestedPromise } from '../design/model/test-types.ts'
 import type { ExerciseVerdict } from '../model/protocol/exercise-types.ts'
+import type { RaceSearchSummary } from '../model/protocol/race-types.ts'
 import type { JudgeProgress } from '../model/protocol/task-types.ts'
 import type {
   ExerciseReport,
@@ -36,6 +38,8 @@ export interface Verdict<Details = unknown> {
   readonly remainingRuns: number
   /** What the current run tests. */
   readonly currentRun?: string | undefined
+  /** What the search for races tried before a pass. */
+  readonly raceSearch?: RaceSearchSummary | undefined
 }
 
 export function countRequirements(
@@ -72,13 +76,14 @@ function toTaskRequirement(item: ReportedRequirement): TaskRequirement & Verdict
 
 /** The requirements are the checklist, followed by the constraints that failed. */
 export function deriveExerciseVerdict(
-  { runs }: ExerciseVerdict,
+  { runs, races }: ExerciseVerdict,
   { checklist, constraints, failure }: ExerciseReport,
 ): Verdict<TaskRequirement> {
   const broken = constraints.filter(({ state }) => state === 'failed')
   const isWithheld = failure?.isRenamed || failure?.isInconclusive
   const status = failure === null ? 'passed' : isWithheld ? 'inconclusive' : 'failed'
-  return conclude(status, runs, [...checklist, ...broken].map(toTaskRequirement))
+  const verdict = conclude(status, runs, [...checklist, ...broken].map(toTaskRequirement))
+  return status === 'passed' && races?.search ? { ...verdict, raceSearch: races.search } : verdict
 }
 
 export const programStatuses = {

@@ -1,8 +1,9 @@
 /** Tests the effect of `skew` faults on service code, and the sweep that injects them. */
+
 import { afterAll, expect, test } from 'vitest'
+import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
 import { createRealSupervisor } from '../support/build.ts'
 

@@ -1,12 +1,13 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
+
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import { type Replay, replayToRunSpec } from '../../app/analysis/replay/replay-format.ts'
+import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/judging/sweep/sampling.ts'
-import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'

@@ -1,8 +1,10 @@
 /** Verifies that the `lab.ts` code that the app generates for any fault evaluates to that fault. */
+
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { faultListEntrySchema } from '../../app/model/protocol/input-schemas.ts'
 import type { FaultKind } from '../../app/model/sdk/fault-kinds.ts'
+import { heldSteps } from '../../app/model/sdk/fault-kinds.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { labDefinitionBuilders } from '../../app/simulation/definition/lab-builders.ts'
 import {
@@ -70,6 +72,17 @@ const byKind: Record<FaultKind, fc.Arbitrary<Fault>> = {
       holds: fc.array(fc.record({ table: name, key: name, nth, forMs: ms })),
     },
     { requiredKeys: ['kind', 'target'] },
+  ) as fc.Arbitrary<Fault>,
+  hold: fc.record(
+    {
+      kind: kind('hold'),
+      step: fc.constantFrom(...heldSteps),
+      event: nth,
+      forMs: ms,
+      endsLoad: name,
+      endsLoadAtMs: ms,
+    },
+    { requiredKeys: ['kind', 'step', 'event', 'forMs'] },
   ) as fc.Arbitrary<Fault>,
   overtake: fc.record(
     { kind: kind('overtake'), to: name, nth, by: fc.integer({ min: 1, max: 50 }), withinMs: ms },

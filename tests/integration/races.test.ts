@@ -1,10 +1,11 @@
 /** Tests that sweeps, verification, and grading find the races that the timing of a run hides. */
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { getExerciseStatus } from '../../workers/cli/grade/grade-status.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
@@ -92,7 +93,7 @@ test('a sweep reports an uncaught error once, with its number of runs', async ()
 
 test('there are no race tests if no transactions could overlap, or in a warm-up', async () => {
   const [result, verdict] = [await sweep('apart'), await grade('first', racy)]
-  expect([result.schedules, result.races]).toEqual([1, undefined])
+  expect([result.schedules, result.races!.runs]).toEqual([1, 0])
   expect([verdict.solved, verdict.races]).toEqual([true, undefined])
 })
 
@@ -140,7 +141,7 @@ describe('race tests', () => {
 
   test('a delayed commit does not fail a correct design that has a latency limit', async () => {
     const { violations, races } = await sweep('together', locked)
-    expect([violations, races]).toEqual([0, { runs: 2, untested: null }])
+    expect([violations, races]).toMatchObject([0, { runs: 2, untested: null }])
   })
 
   test('grading rejects a racy answer and accepts one that locks the row', async () => {

@@ -1,8 +1,9 @@
 /** Sweeps common bugs and their fixes. Each bug occurs on PostgreSQL, and each fix prevents it. */
+
 import { afterAll, describe, expect, test } from 'vitest'
+import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { sweepAndShrink } from '../../app/simulation/supervisor/sweep-and-shrink.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
 interface Options {

@@ -222,7 +222,7 @@ export class SimulationRunner {
    */
   async finish(
     prepared: PreparedRun,
-    { session, tables, shownTables }: StartableRun,
+    { session, tables, shownTables, changes }: StartableRun,
     options: RunEvaluationOptions,
   ) {
     const { exercise } = options
@@ -233,8 +233,9 @@ export class SimulationRunner {
     const isQueried = definitionFiles.some((file) => files[file]?.includes('.query'))
     const start = () => this.pool.takeEmpty(isQueried ? [] : prepared.databases)
     const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
+    const outcome = session.finish(tables(), { ...options, executeQuery: querySql })
     return {
-      outcome: session.finish(tables(), { ...options, executeQuery: querySql }),
+      outcome: querySql ? this.checks.locateFailures(session, outcome, changes, exercise) : outcome,
       tables: shown,
     }
   }

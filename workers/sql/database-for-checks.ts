@@ -3,6 +3,7 @@
  * the catalog lookups of the queries are prepared once and shared by all runs.
  */
 
+import type { TableRowChange } from '../../app/model/trace/format.ts'
 import { type RunSqlTable, runSqlTables } from '../../app/model/trace/sql-schema.ts'
 import type { RunTableSource } from '../../app/simulation/judging/checks/postgres-copy-format.ts'
 import {
@@ -19,6 +20,7 @@ import {
   executeUserQuery,
   type SqlQueryOutcome,
 } from './execute-query.ts'
+import { findBreakingCommit } from './find-breaking-commit.ts'
 import {
   buildTraceTableSql,
   createReadOnlyRoleSql,
@@ -69,6 +71,7 @@ export class SqlCheckDatabase {
   readonly #database: EmbeddedDatabase
   readonly #empty: PostgresSnapshot
   #selected: readonly SelectedTable[] = []
+  #tables: readonly CopiedTable[] = []
   /**
    * The snapshot with empty tables, and the key of the queries and schema that it was prepared for.
    */
@@ -90,6 +93,7 @@ export class SqlCheckDatabase {
    * Loads a run's tables. The returned function runs queries on them until the next run is loaded.
    */
   loadRun(input: SqlCheckInput): (sql: string) => SqlQueryOutcome {
+    this.#tables = input.tables
     this.#loadTables(input, false)
     return (sql) => {
       const result = this.#runQuery(sql)
@@ -98,6 +102,12 @@ export class SqlCheckDatabase {
       this.#loadTables(input, true)
       return this.#runQuery(sql)
     }
+  }
+
+  /** Returns null unless the commit is known. It uses the run that was loaded last. */
+  findBreakingCommit(sql: string, changes: readonly TableRowChange[]): number | null {
+    if (!this.isReusable) return null
+    return findBreakingCommit(this.#database.port, sql, this.#tables, changes)
   }
 
   /** Whether a query was denied a column that it does not name, as happens with `select *`. */

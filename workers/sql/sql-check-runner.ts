@@ -1,8 +1,12 @@
 /** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
 
 import type { NameChange } from '../../app/model/lab/name-changes.ts'
+import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
+import type { TableRowChange } from '../../app/model/trace/format.ts'
 import { restoreName, selectNames } from '../../app/simulation/judging/checks/original-names.ts'
 import type { CheckQueryExecutor } from '../../app/simulation/judging/checks/sql-check.ts'
+import { queryReadsTraceTables } from '../../app/simulation/judging/checks/sql-check.ts'
+import type { FinishedRunOutcome } from '../../app/simulation/judging/run-outcome.ts'
 import type { RunSession } from '../../app/simulation/session/run-session.ts'
 import type { CopiedTable } from '../postgres/copy-tables.ts'
 import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
@@ -91,5 +95,34 @@ export class SqlCheckRunner {
     const metrics = readsMetrics ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.visibleRows), checks: [], metrics }
     return this.#database.loadRun({ source, queries, tables, timeUs: session.sim.now })
+  }
+
+  /**
+   * A check of the final tables cannot say when they went wrong, so its witness gets the commit
+   * after which they stay wrong. It must follow {@link prepare} and the evaluation.
+   */
+  locateFailures(
+    session: RunSession,
+    outcome: FinishedRunOutcome,
+    changes: readonly TableRowChange[],
+    exercise?: string,
+  ): FinishedRunOutcome {
+    const declared = session.listApplicableChecks(exercise)
+    const checks = outcome.checks.map((result) => {
+      const sql = declared.find(({ name }) => name === result.name)?.sql
+      const isFinal =
+        isCheckViolated(result) && result.witness?.event === session.sim.recorder.count
+      if (
+        sql === undefined ||
+        !isFinal ||
+        result.kind !== 'always' ||
+        outcome.truncated ||
+        queryReadsTraceTables(sql)
+      )
+        return result
+      const event = this.#database?.findBreakingCommit(sql, changes)
+      return event ? { ...result, witness: { ...result.witness!, event } } : result
+    })
+    return { ...outcome, checks }
   }
 }

@@ -334,9 +334,12 @@ class StepCollector implements StepIndex {
         this.#end(step, row, isAnswer ? step.replyEvent : row)
         break
       }
-      case 'delay':
-        step.faults.push({ event: row, kind: step.kind === 'statement' ? 'hold' : kind })
+      case 'delay': {
+        const isHeld = formatReason(trace, row).includes('held for')
+        const cause = isHeld ? 'held' : step.kind === 'statement' ? 'hold' : kind
+        step.faults.push({ event: row, kind: cause })
         break
+      }
       case 'block':
         step.blocks = [...(step.blocks ?? []), row]
         break

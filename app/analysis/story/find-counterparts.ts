@@ -1,7 +1,9 @@
 /** Finds the steps that a witness refers to, and those without which its subject makes no sense. */
+
 import { getLastEvent, getSignature, overlaps, type Step } from './collect-steps.ts'
 import type { Focus } from './find-focus.ts'
 import { listLostUpdateSteps } from './find-lost-update.ts'
+import { listDeadlockSteps, listHeldSteps } from './find-race-steps.ts'
 
 type Rule = (focus: Focus) => readonly (Step | undefined)[]
 
@@ -42,20 +44,6 @@ const findOriginal: Rule = ({ trace, index, anchor }) => {
     name === anchor.name &&
     input === anchor.input
   return [index.byActivity.get(anchor.activity)!.findLast(isSame)]
-}
-
-/** Finds the statements with which each transaction of a deadlock took its locks. */
-const findLocks: Rule = ({ index, anchor }) => {
-  const victim = index.byActivity
-    .get(anchor.activity)!
-    .find(({ kind, output }) => kind === 'statement' && output === 'deadlock detected')
-  if (victim === undefined) return []
-  const holdsLock = ({ input, event, transaction }: Step) =>
-    /^(update|delete)|for update/i.test(input) &&
-    event < victim.endEvent &&
-    (transaction?.end?.event ?? 0) > victim.endEvent
-  const locks = index.steps.filter(holdsLock)
-  return locks.length <= 4 ? locks : []
 }
 
 /** Finds the concurrent request that wrote each further key of the message to the subject. */
@@ -157,7 +145,8 @@ const rules: readonly Rule[] = [
   findRepeatedEffect,
   findDecision,
   findShutdown,
-  findLocks,
+  listDeadlockSteps,
+  listHeldSteps,
   findOrigins,
   findNamesake,
   findMigration,

@@ -27,7 +27,9 @@ const listWords = (text: string): string[] => text.match(/[\w.-]*\w/g) ?? []
 function addressesRow(sql: string, { table, key }: RowUpdate): boolean {
   const words = listWords(sql)
   const hasTable = words.some((word) => word === table || word.endsWith(`.${table}`))
-  return hasTable && key.flatMap(listWords).every((word) => words.includes(word))
+  // The 1 of `set n = n + 1` is no key.
+  const conditions = listWords(sql.replace(/^update\b.*?\bwhere\b/is, ''))
+  return hasTable && key.flatMap(listWords).every((word) => conditions.includes(word))
 }
 
 /** Returns the value of a column in the result of a statement, without any quotes. */

@@ -12,6 +12,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   drop: 'The message {value} is lost.',
   delay: 'A fault delays it ({value}).',
   hold: 'A fault delays the commit by {value}, so the transaction stays open.',
+  held: 'A fault holds it for {value}.',
   duplicate: 'The message {value} is duplicated.',
   back: 'It recovers at {value}.',
   restart: '{value} restarts with empty memory.',
@@ -143,6 +144,11 @@ function describeRow({
   return parts.filter(Boolean).join(' ')
 }
 
+export const describeRowWithCommits = (row: StoryRow): string[] => [
+  describeRow(row),
+  ...row.commits.map((text) => `committed: ${text}`),
+]
+
 /** `wrap` breaks a text into lines that fit after an indentation. */
 export function formatStory(
   story: Story,
@@ -153,7 +159,7 @@ export function formatStory(
   const lines = rows.flatMap((row) => {
     const sign = /fault|harm/.test(row.kind) ? '✗' : getActivityLetter(story, row.activity)
     const head = `${formatTime(row.atMs * 1_000).padStart(10)} ${sign.padEnd(1)} `
-    return [describeRow(row), ...row.commits.map((text) => `committed: ${text}`)]
+    return describeRowWithCommits(row)
       .flatMap((text) => wrap(text, head.length))
       .map((line, at) => (at === 0 ? head : ' '.repeat(head.length + 2)) + line)
   })

@@ -11,7 +11,7 @@ import { getDurationMs, getSignature, overlaps, type Step } from './collect-step
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
 import { describeLockWait } from './lock-notes.ts'
-import { formatResponse, shorten, shortenData } from './step-text.ts'
+import { formatReason, formatResponse, shorten, shortenData } from './step-text.ts'
 
 /** A shorter step gets no note about its duration. */
 const notableMs = 20
@@ -171,9 +171,13 @@ function describeOutcome({ trace, anchor, isTimed }: Focus, step: Step): StoryNo
 const describeOverwrite = ({ lostUpdate }: Focus, step: Step): StoryNote[] =>
   lostUpdate?.overwriting.write === step ? [{ kind: 'overwrites', value: lostUpdate.cell }] : []
 
+const readHeldUs = (reason: string): number => Number(/held for ([\d.]+)/.exec(reason)![1]) * 1000
+
 function describeFaults({ trace }: Focus, faults: Step['faults']): StoryNote[] {
   // A message can be delayed first and then lost, so only its last fault counts.
   return faults.slice(-1).map(({ kind, event }) => {
+    if (kind === 'held')
+      return { kind, value: formatDuration(readHeldUs(formatReason(trace, event))) }
     if (kind === 'hold') return { kind, value: formatDuration(trace.value(event)) }
     const route = [trace.instance(event), trace.peer(event)].map((lane) => trace.lane(lane).name)
     return { kind, value: route.filter(Boolean).join(' → ') }

@@ -1,7 +1,9 @@
 /** Schemas that validate input from callers: path-safe names, knobs, seeds, and faults. */
+
 import { z } from 'zod'
 import { isModuleFile, isServiceCode } from '../lab/lab-files.ts'
 import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
+import { heldSteps } from '../sdk/fault-kinds.ts'
 import type { Fault, FaultListEntry, When } from '../sdk/orrery.d.ts'
 import { maxAddedFaults, maxTextCharacters, userInputLimits } from './input-limits.ts'
 import { findInputProblem } from './user-inputs.ts'
@@ -130,6 +132,14 @@ const faultSchemas = {
     holds: z.optional(
       z.array(z.strictObject({ table: name, key: z.optional(z.string()), nth, forMs: ms })),
     ),
+  }),
+  hold: z.strictObject({
+    kind: z.literal('hold'),
+    step: z.enum(heldSteps),
+    event: nth,
+    forMs: ms,
+    endsLoad: z.optional(z.string()),
+    endsLoadAtMs: z.optional(ms),
   }),
   skew: z.strictObject({
     kind: z.literal('skew'),

@@ -1,5 +1,7 @@
 /** The types of the race tests, which repeat runs with commits that are held open. */
+
 import type { CommitHold, Fault } from '../sdk/orrery.d.ts'
+import { pluralize } from '../trace/text/format-value.ts'
 
 /** The longest time for which a race test delays a commit that it selects by time. */
 export const maxCommitDelayMs = 1_000
@@ -78,8 +80,25 @@ export interface FailedRaceRun {
   readonly failures: readonly RaceFailure[]
 }
 
-/** The result of the race tests. A result omits it if no transactions could have overlapped. */
+/** What the search for races has tried. */
+export interface RaceSearchSummary {
+  /** The runs in which one step was held while another request, message, or timer ran. */
+  readonly orders: number
+  /** The number of pairs of conflicting source lines, and of those that an order has covered. */
+  readonly pairs: number
+  readonly triedPairs: number
+}
+
+/** Says what was tried. It never claims all orders, because only some interruptions are tried. */
+export function describeRaceSearch({ orders, pairs, triedPairs }: RaceSearchSummary): string {
+  const covered = `${triedPairs} of ${pluralize(pairs, 'pair')} of conflicting lines`
+  return `The search for races tried ${pluralize(orders, 'order')} for ${covered}.`
+}
+
+/** The result of the race tests and the search. A result omits it if nothing could have raced. */
 export interface RaceTestSummary {
+  /** Absent if the search found nothing to interrupt. */
+  readonly search?: RaceSearchSummary
   /** The number of runs with overlapping transactions that finished. */
   readonly runs: number
   /** Null unless a planned run did not finish, which makes the result inconclusive. */

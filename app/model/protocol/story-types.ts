@@ -20,6 +20,7 @@ export const storyFaultKinds = [
   'drop',
   'delay',
   'hold',
+  'held',
   'duplicate',
 ] as const
 export type StoryFaultKind = (typeof storyFaultKinds)[number]
@@ -138,3 +139,12 @@ export interface Story {
 
 export const showsLostUpdate = ({ rows }: Story): boolean =>
   rows.some(({ notes }) => notes.some(({ kind }) => kind === 'overwrites'))
+
+const maxRaceColumns = 4
+
+/** Returns the number of requests in a race that the search has found, and otherwise 0. */
+export function countRaceColumns({ rows }: Story): number {
+  const count = Math.max(0, ...rows.map(({ activity }) => activity))
+  const isRace = rows.some(({ notes }) => notes.some(({ kind }) => kind === 'held'))
+  return isRace && count > 1 && count <= maxRaceColumns ? count : 0
+}

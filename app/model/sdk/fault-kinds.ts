@@ -62,5 +62,8 @@ export const faultKinds = selectFaultKinds({
   deliver: true,
   overtake: true,
   overlap: true,
+  hold: true,
   skew: true,
 } satisfies Record<FaultKind, true>)
+
+export const heldSteps = ['start', 'message', 'result', 'commit', 'row'] as const

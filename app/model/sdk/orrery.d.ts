@@ -895,6 +895,11 @@ export interface LabSpec {
    * option does not affect the simulation.
    */
   loadScale?: Record<string, number | string>
+  /**
+   * The longest time for which the search for races delays one step. Set it if the lab assumes a
+   * limit on delays, such as one below the length of a lease. Defaults to 1,500.
+   */
+  maxHoldMs?: number
   /** Custom charts of the metrics that the services record. */
   charts?: ChartSpec[]
   /** The figures of the lab. A view in `views.ts` replaces one with the same title. */
@@ -1229,6 +1234,22 @@ export type Fault =
       commitWindowMs?: number
       holds?: CommitHold[]
     }
+  /**
+   * Delays the step that has this event number, so it fits only the run for which the search for
+   * races has chosen it. `start` sends the request of a load later, and `message` delays a message
+   * or a statement on its way. The others delay the `result` of a statement, its `commit`, or its
+   * second `row`.
+   */
+  | ({ kind: 'hold'; step: HeldStep; event: number; forMs: number } & HoldOptions)
+
+/** Ends a load early, so that no later request repairs what the race has broken. */
+export interface HoldOptions {
+  /** The method of the load. */
+  endsLoad?: string
+  endsLoadAtMs?: number
+}
+
+export type HeldStep = 'start' | 'message' | 'result' | 'commit' | 'row'
 
 /** An entry of `faults` in a replay file or a scenario, which can also list the inputs of a run. */
 export type FaultListEntry =
@@ -1542,6 +1563,8 @@ export function overtake(to: string, nth: number, by: number, withinMs?: number)
  * other transactions run while they are open. Without options, it delays nothing.
  */
 export function overlap(target: string, options?: OverlapOptions): Fault
+/** Creates a fault that delays one step, as the search for races does. */
+export function hold(step: HeldStep, event: number, forMs: number, options?: HoldOptions): Fault
 
 /** The commits that an `overlap` fault delays. */
 export interface OverlapOptions {
@@ -2507,6 +2530,11 @@ export interface Exercise {
    * runs once. Its faults, including an `overlap`, replace the scenario's.
    */
   races?: readonly Pick<Trial, 'scenario' | 'knobs' | 'faults'>[]
+  /**
+   * The longest delay of one step that the task asks an answer to survive. State it in the task. It
+   * replaces the lab's `maxHoldMs`.
+   */
+  maxHoldMs?: number
   /**
    * The scenario in which the default trials duplicate a message or crash a service. Defaults to
    * `scenario`. A shorter one makes grading faster.

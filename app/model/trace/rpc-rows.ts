@@ -89,3 +89,9 @@ export function findLaneVersion(trace: TraceReader, lane: number, row: number): 
   // An instance that a fault starts without a delay has no such row.
   return trace.lane(lane).version ?? initialServiceVersion
 }
+
+const readOnlyCallPattern =
+  /^(?:m?get|head|hget|hmget|exists|ttl|pttl|smembers|sismember|scard|[zl]range|llen|read|list|find|query)/i
+
+/** Estimates from its name whether a call or a cache command only reads. */
+export const isReadOnlyCall = (name: string): boolean => readOnlyCallPattern.test(name)

@@ -1,10 +1,13 @@
 /** The SDK functions that describe faults. Each one returns plain data. */
+
 import type { FaultKind } from '../../model/sdk/fault-kinds.ts'
 import type * as Sdk from '../../model/sdk/orrery.d.ts'
 import type {
   ClockSkew,
   CrashOptions,
   Fault,
+  HeldStep,
+  HoldOptions,
   OverlapOptions,
   StartOptions,
 } from '../../model/sdk/orrery.d.ts'
@@ -91,6 +94,13 @@ export const faultBuilders: Pick<typeof Sdk, FaultKind> = {
   overlap: (target: string, options?: OverlapOptions): Fault => ({
     kind: 'overlap',
     target,
+    ...options,
+  }),
+  hold: (step: HeldStep, event: number, forMs: number, options?: HoldOptions): Fault => ({
+    kind: 'hold',
+    step,
+    event,
+    forMs,
     ...options,
   }),
   overtake: (to: string, nth: number, by: number, withinMs?: number): Fault => ({

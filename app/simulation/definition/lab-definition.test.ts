@@ -56,7 +56,7 @@ test('reports each definition error with its file', () => {
     [
       "none",
       "shop/lab.ts: The default export of lab.ts must be lab({ services, scenarios, … }).",
-      "shop/lab.ts: The lab has an unknown key 'servics'. Valid keys: services, topics, links, knobs, scenarios, database, loadScale, charts, views, untoleratedFaults, broker, stepOver, env.",
+      "shop/lab.ts: The lab has an unknown key 'servics'. Valid keys: services, topics, links, knobs, scenarios, database, loadScale, maxHoldMs, charts, views, untoleratedFaults, broker, stepOver, env.",
       "shop/lab.ts: The lab declares no services. Add at least one, as in services: { api: {} }.",
       "shop/lab.ts: Service 'shop' has an unknown key 'replica'. Valid keys: replicas, database, restartAfterMs, startMs, places, cores, routes, cpuMs, meter, component, env, args.",
       "shop/lab.ts: The lab declares no scenarios. Add at least one scenario.",

@@ -72,6 +72,7 @@ const allowedKeys = {
     'scenarios',
     'database',
     'loadScale',
+    'maxHoldMs',
     'charts',
     'views',
     'untoleratedFaults',
@@ -201,6 +202,9 @@ export function createLabDefinition(
   if (aliasProblem !== null) throw new LabError(file, aliasProblem)
   const scaleProblem = findLoadScaleProblem(spec)
   if (scaleProblem !== null) throw new LabError(file, scaleProblem)
+  const { maxHoldMs = 0 } = spec
+  if (!(Number.isFinite(maxHoldMs) && maxHoldMs >= 0))
+    throw new LabError(file, 'maxHoldMs must be a number that is not negative.')
   const declarationProblem = validateUntoleratedFaults(spec.untoleratedFaults ?? [])
   if (declarationProblem !== '') throw new LabError(file, declarationProblem)
   for (const [name, knob] of Object.entries(spec.knobs ?? {})) {

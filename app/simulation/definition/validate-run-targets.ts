@@ -151,6 +151,8 @@ export function validateRunTargets(
       case 'deliver':
         for (const side of [fault.from, fault.to]) requireTarget(side, subject)
         break
+      case 'hold':
+        break
       case 'overtake':
         // The part before the slash is `broker`, `database`, or an instance.
         requireTarget(fault.to.split('/')[0]!, 'An overtake fault')

@@ -180,6 +180,8 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
   blocked?(job: J, wait: LockWait): void
   /** Called before the database commits a write. Returns how long a fault holds it, in µs. */
   holdCommit?(job: J): number
+  /** Returns the time for which a statement pauses after its first row, or 0. */
+  takeHoldUs?(step: 'row', job: J): number
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: DatabaseTimeoutHost<J>
 }

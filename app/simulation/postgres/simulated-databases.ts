@@ -1,6 +1,6 @@
 import type { TransactionOverlap } from '../../model/protocol/race-types.ts'
 import type { RunWarning } from '../../model/protocol/run-types.ts'
-import type { OverlapOptions } from '../../model/sdk/orrery.d.ts'
+import type { HeldStep, OverlapOptions } from '../../model/sdk/orrery.d.ts'
 import { databaseTargetPrefix, parseDatabaseTarget } from '../../model/trace/fault-target-names.ts'
 import { EventKind, type TableRowChange } from '../../model/trace/format.ts'
 import {
@@ -121,6 +121,13 @@ function findHandler({ instance, request }: PendingStatement): string | null {
     if (call.request === request) return call.method
   }
   return ''
+}
+
+const heldStepNames: Partial<Record<HeldStep, string>> = {
+  message: 'the statement',
+  result: 'the result',
+  commit: 'the commit',
+  row: 'the second row',
 }
 
 /**
@@ -276,7 +283,8 @@ export class SimulatedDatabases
     if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
     sendWhenUnblocked(sim, instance, () => {
-      const arrivalUs = this.#getArrivalUs(instance, job.databaseName, sim.now)
+      const sentUs = sim.now + this.takeHoldUs('message', job)
+      const arrivalUs = this.#getArrivalUs(instance, job.databaseName, sentUs)
       sim.scheduler.add(arrivalUs, ScheduledActionCode.statement, null, job, null, row, job.request)
     })
     if (instance.meter === null || request.control === 'connect') return
@@ -369,12 +377,20 @@ export class SimulatedDatabases
     this.#sim.payload(`fault: the transaction stays open for ${delayUs / 1000} ms`)
   }
 
+  takeHoldUs(step: HeldStep, { instance, nameId, row, request }: PendingStatement): number {
+    const us = this.#sim.holds?.take(step, row) ?? 0
+    if (us === 0) return 0
+    this.#sim.record(EventKind.delay, instance.lane, 0, nameId, 0, row, request, us)
+    this.#sim.payload(`fault: ${heldStepNames[step]} is held for ${us / 1000} ms`)
+    return us
+  }
+
   holdCommit(job: PendingStatement): number {
     if (this.#holdsOnlyResponses) return 0
     const commits = this.#commits.get(job.databaseName)!
     const holdUs = commits.takeHoldUs(job)
     if (holdUs > 0) this.#recordDelay(job, holdUs)
-    return Math.max(holdUs, commits.windowUs)
+    return Math.max(holdUs, commits.windowUs, this.takeHoldUs('commit', job))
   }
 
   /** Creates a transaction for the code that is currently running. */
@@ -851,10 +867,11 @@ export class SimulatedDatabases
     job.isAnswered = true
     const sim = this.#sim
     const { instance, request } = job
+    const holdUs = this.takeHoldUs('result', job)
     const waitsForStandby = instance.meter !== null && job.hasCommitted && job.error === null
     const waitUs = waitsForStandby ? msToUs(instance.meter!.spec.commitWaitMs ?? 0) : 0
     sim.scheduler.add(
-      this.#getArrivalUs(instance, job.databaseName, sim.now + waitUs),
+      this.#getArrivalUs(instance, job.databaseName, sim.now + waitUs + holdUs),
       ScheduledActionCode.answer,
       instance,
       job,

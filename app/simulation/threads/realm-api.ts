@@ -71,6 +71,7 @@ const supportedFaultKinds = selectFaultKinds({
   deliver: false,
   overtake: false,
   overlap: false,
+  hold: false,
   skew: false,
 })
 

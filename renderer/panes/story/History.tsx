@@ -1,7 +1,8 @@
 import type { ReactNode, Ref } from 'react'
 import { createNamePattern } from '../../../app/analysis/story/find-terms.ts'
-import { getActivityLetter } from '../../../app/analysis/story/format-story.ts'
+import { getActivityLetter, toActivityLetter } from '../../../app/analysis/story/format-story.ts'
 import {
+  countRaceColumns,
   type Story,
   type StoryRow,
   storyFaultKinds,
@@ -42,6 +43,10 @@ export function History(props: HistoryProps & { title: string; harmRef: Ref<HTML
   const { story, title, services, onShowEvent, onShowCode } = props
   const isNarrow = props.widthPx < 760
   const widthPx = Math.max(200, props.widthPx - timePx - (isNarrow ? 36 : 112))
+  const raceColumns = countRaceColumns(story)
+  const columnPx = widthPx / raceColumns
+  const letters = Array.from({ length: raceColumns }, (_, at) => toActivityLetter(at + 1))
+  const machines = raceColumns > 0 ? [] : story.machines
   const { getX, tiers, textPx } = placeMachines(story.machines, widthPx)
   const marks = listMarks(story)
   const columns = {
@@ -70,12 +75,17 @@ export function History(props: HistoryProps & { title: string; harmRef: Ref<HTML
       <div
         className="story-machines"
         aria-hidden="true"
-        style={{ height: (Math.max(0, ...tiers) + 1) * tierPx }}
+        style={{ height: (Math.max(0, ...(raceColumns > 0 ? [] : tiers)) + 1) * tierPx }}
       >
-        {story.machines.map((name, at) => (
+        {letters.map((letter, at) => (
+          <strong key={letter} style={{ left: timePx + at * columnPx }}>
+            {letter}
+          </strong>
+        ))}
+        {machines.map((name, at) => (
           <b key={name} style={{ left: timePx + getX(name), height: tiers[at]! * tierPx }} />
         ))}
-        {story.machines.map((name, at) => (
+        {machines.map((name, at) => (
           <span key={name} style={{ left: timePx + getX(name), bottom: tiers[at]! * tierPx }}>
             <i
               style={{ background: getServiceColorByName(services, getServiceOfInstance(name)) }}
@@ -106,10 +116,17 @@ export function History(props: HistoryProps & { title: string; harmRef: Ref<HTML
                 {time} <b>{getActivityLetter(story, activity)}</b>
               </button>
               <div className="story-lanes">
-                {story.machines.map((name) => (
+                {machines.map((name) => (
                   <i key={name} data-down={isDown(name, at)} style={{ left: getX(name) }} />
                 ))}
-                <Step row={row} marks={marks} xs={row.path.map(getX)} textPx={textPx} />
+                {letters.map((letter, column) => (
+                  <i key={letter} style={{ left: column * columnPx }} />
+                ))}
+                {raceColumns > 0 ? (
+                  <RaceStep {...{ row, marks, columnPx }} />
+                ) : (
+                  <Step row={row} marks={marks} xs={row.path.map(getX)} textPx={textPx} />
+                )}
               </div>
               {place && (
                 <button
@@ -161,7 +178,7 @@ function Step(props: {
   marks: readonly string[]
 }) {
   const { row, xs, textPx, marks } = props
-  const { kind, path, result, commits, notes, isError } = row
+  const { kind, path, result, notes, isError } = row
   const { leftPx, rightPx, pill, label, detail } = placeRow(row, xs)
   const isArrow = xs.length > 1
   const isLost = isError && notes.some((note) => note.kind === 'drop')
@@ -185,37 +202,64 @@ function Step(props: {
           />
         </span>
       )}
-      <div className="story-text" style={{ marginLeft: textPx }}>
-        {label + detail + result !== '' && (
-          <span className="story-data" lang="en">
-            <b>{label}</b> {highlightValues(detail, marks)}{' '}
-            {result && (
-              <em data-error={isError}>
-                {'⇒\u00a0'}
-                {highlightValues(result, marks)}
-              </em>
-            )}
-          </span>
-        )}
-        {commits.length > 0 && (
-          <span className="story-commits" title={t('story.committed')}>
-            {commits.map((text) => (
-              <span key={text}>{highlightValues(text, marks)}</span>
-            ))}
-          </span>
-        )}
-        {notes.map(({ kind: note, value, wait }) => (
-          <span
-            key={note}
-            className="story-note"
-            data-note={note}
-            data-harm={harmfulNotes.includes(note)}
-            data-numbered={turningPoints.includes(note)}
-          >
-            {t(`storyNote.${note}`, { value: wait ? formatLockWait(wait) : value })}
-          </span>
-        ))}
-      </div>
+      <StepText {...{ row, marks, label, detail, textPx }} />
+    </div>
+  )
+}
+
+function StepText(props: {
+  row: StoryRow
+  marks: readonly string[]
+  label: string
+  detail: string
+  textPx: number
+}) {
+  const { row, marks, label, detail, textPx } = props
+  const { result, commits, notes, isError } = row
+  return (
+    <div className="story-text" style={{ marginLeft: textPx }}>
+      {label + detail + result !== '' && (
+        <span className="story-data" lang="en">
+          <b>{label}</b> {highlightValues(detail, marks)}{' '}
+          {result && (
+            <em data-error={isError}>
+              {'⇒\u00a0'}
+              {highlightValues(result, marks)}
+            </em>
+          )}
+        </span>
+      )}
+      {commits.length > 0 && (
+        <span className="story-commits" title={t('story.committed')}>
+          {commits.map((text) => (
+            <span key={text}>{highlightValues(text, marks)}</span>
+          ))}
+        </span>
+      )}
+      {notes.map(({ kind: note, value, wait }) => (
+        <span
+          key={note}
+          className="story-note"
+          data-note={note}
+          data-harm={harmfulNotes.includes(note)}
+          data-numbered={turningPoints.includes(note)}
+        >
+          {t(`storyNote.${note}`, { value: wait ? formatLockWait(wait) : value })}
+        </span>
+      ))}
+    </div>
+  )
+}
+
+/** In a race, a row is in the column of its request. A row without a request spans all columns. */
+function RaceStep(props: { row: StoryRow; marks: readonly string[]; columnPx: number }) {
+  const { row, marks, columnPx } = props
+  const { activity, path, detail, isError, result } = row
+  const label = [path.length > 0 && `${path.join(' → ')}:`, row.label].filter(Boolean).join(' ')
+  const place = activity > 0 ? { marginLeft: (activity - 1) * columnPx, width: columnPx - 8 } : {}
+  return (
+    <div className="story-step" data-error={isError && result === ''} style={place}>
+      <StepText {...{ row, marks, label, detail }} textPx={8} />
     </div>
   )
 }

@@ -33,6 +33,7 @@ export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result:
           <p key={sentence}>{sentence}</p>
         ))}
         {!!races?.runs && <p>{t('search.coverageRaces', { runs: races.runs })}</p>}
+        {races?.search && <p>{t('verdict.raceSearch', { ...races.search })}</p>}
         {tried.length > 0 && (
           <table aria-label={t('search.coverageTargets')}>
             <tbody>

@@ -20,7 +20,7 @@ export function formatSweepProgressText(progress: SweepProgress | null, elapsedM
 export function formatSweepSummary(mode: SweepMode, result: SweepResult): string[] {
   const { schedules, violations, pruned, limited, unfinished, error } = result
   if (schedules === 0 && error?.code === 'stopped') return [t('search.stoppedBeforeFirstRun')]
-  const runs = schedules + (result.races?.runs ?? 0)
+  const runs = schedules + (result.races?.runs ?? 0) + (result.races?.search?.orders ?? 0)
   const isComplete = unfinished === null && !result.races?.untested
   const head =
     violations === 0

@@ -23,6 +23,11 @@ export function VerdictStatus(props: {
         <Icon name={isOutdated ? 'clock' : statusIcons[verdict.status]} />
       )}
       {children}
+      {verdict?.raceSearch && (
+        <div className="verdict-progress">
+          <small>{t('verdict.raceSearch', { ...verdict.raceSearch })}</small>
+        </div>
+      )}
       {verdict?.status === 'checking' && (
         // A screen reader would otherwise announce every run.
         <div className="verdict-progress" aria-live="off">

@@ -88,6 +88,13 @@ export function formatFaultDescription(fault: Fault): string {
         ? t('faults.overlap', { target })
         : t('faults.overlapWithDelay', { target, by: formatFaultDuration(commitDelayMs) })
     }
+    case 'hold': {
+      const { step, event, forMs, endsLoad, endsLoadAtMs = 0 } = fault
+      const hold = t('faults.hold', { step, event, by: formatFaultDuration(forMs) })
+      return endsLoad === undefined
+        ? hold
+        : t('faults.holdAndEnd', { hold, load: endsLoad, at: formatSeconds(endsLoadAtMs) })
+    }
     case 'overtake':
       return t('faults.overtake', { nth: fault.nth, to: fault.to, by: fault.by })
   }

@@ -1,7 +1,8 @@
 /** Defines the forms for creating and editing faults. */
 
 import type { FaultKind } from '../../../app/model/sdk/fault-kinds.ts'
-import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
+import { heldSteps } from '../../../app/model/sdk/fault-kinds.ts'
+import type { Fault, HeldStep } from '../../../app/model/sdk/orrery.d.ts'
 import { t, type UiMessages } from '../../base/i18n/translate.ts'
 import { formatFaultDuration } from './fault-descriptions.ts'
 import type { FaultTargetNames } from './fault-targets.ts'
@@ -22,6 +23,7 @@ export type FaultFieldKind =
   | 'ms'
   | 'number'
   | 'side'
+  | 'step'
   | 'silent'
   | 'point'
 /** A form field. `start` is its initial value. */
@@ -282,6 +284,23 @@ const formsByKind: {
       }
     },
   },
+  hold: {
+    fields: [
+      { name: 'step', labelKey: 'step', kind: 'step', start: 'result' },
+      { name: 'event', labelKey: 'event', kind: 'number', start: 1 },
+      { name: 'forMs', labelKey: 'by', kind: 'ms', start: 100 },
+    ],
+    build: (values) => ({
+      kind: 'hold',
+      step: readText(values, 'step') as HeldStep,
+      event: readCount(values, 'event'),
+      forMs: readNumber(values, 'forMs'),
+      ...('endsLoad' in values && {
+        endsLoad: readText(values, 'endsLoad'),
+        endsLoadAtMs: readNumber(values, 'endsLoadAtMs'),
+      }),
+    }),
+  },
   start: {
     fields: [{ name: 'service', labelKey: 'service', kind: 'service', start: '' }, at],
     build: (values) => ({
@@ -325,6 +344,7 @@ const formGroups: Readonly<Record<FaultForm['id'], FormGroup>> = {
   pause: 'slowdowns',
   slow: 'slowdowns',
   overlap: 'slowdowns',
+  hold: 'slowdowns',
   skew: 'clocks',
   partition: 'network',
   drop: 'network',
@@ -413,6 +433,8 @@ export function getFaultFieldChoices(
       ]
     case 'side':
       return ['before', 'after']
+    case 'step':
+      return heldSteps
     case 'silent':
       return ['false', 'true']
     case 'point':

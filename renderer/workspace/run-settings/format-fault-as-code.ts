@@ -29,6 +29,8 @@ export function formatFaultAsCode(fault: Fault): string {
       return `${fault.kind}(${formatMessageArgs(fault)})`
     case 'overlap':
       return `overlap(${quote(fault.target)}${formatOptions(fault, ['commitDelayMs', 'commitWindowMs', 'holds'])})`
+    case 'hold':
+      return `hold(${quote(fault.step)}, ${formatNumber(fault.event)}, ${formatNumber(fault.forMs)}${formatOptions(fault, ['endsLoad', 'endsLoadAtMs'])})`
     case 'overtake': {
       const { to, nth, by, withinMs } = fault
       const within = withinMs === undefined ? '' : `, ${formatNumber(withinMs)}`

@@ -145,7 +145,7 @@ test('recognizes a request for help in any position', () => {
 
 describe('usage errors', () => {
   const commands =
-    'the valid values are list, run, sweep, step, serve, trace, compare, replay, sql, exercise, starter, challenge, board, grade, note, verify, merge, postgres, export, new, types and patch.'
+    'the valid values are list, run, race, sweep, step, serve, trace, compare, replay, sql, exercise, starter, challenge, board, grade, note, verify, merge, postgres, export, new, types and patch.'
   const flags =
     '--variant, --scenario, --seed, --set, --fault, --no-scenario-faults, --send, --no-traffic, --code, --host, --postgres, --amqp, --time-scale, --exercise, --service, --env, --comparisons, --json, --watch, --csv, --save, --report, --fail-on-violation and --no-fail-on-violation'
   test.each([
@@ -239,7 +239,7 @@ describe('usage errors', () => {
     [
       'run a --fault {"kind":"crush"}',
       'The fault has no valid "kind": the valid values are crash, restart, start, stop, pause, slow, partition, ' +
-        'drop, duplicate, delay, deliver, overtake, overlap and skew. Did you mean crash?',
+        'drop, duplicate, delay, deliver, overtake, overlap, hold and skew. Did you mean crash?',
     ],
     [
       'run a --fault {"kind":"restart","target":"a"}',

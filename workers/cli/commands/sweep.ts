@@ -5,6 +5,7 @@
 
 import { availableParallelism } from 'node:os'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
+import { sweepAndShrink } from '../../../app/judge/sweep-and-shrink.ts'
 import type { LabProcessReport } from '../../../app/model/protocol/lab-process-messages.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import type {
@@ -14,7 +15,6 @@ import type {
 } from '../../../app/model/protocol/sweep-types.ts'
 import { parseDatabaseTarget } from '../../../app/model/trace/fault-target-names.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
-import { sweepAndShrink } from '../../../app/simulation/supervisor/sweep-and-shrink.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { describeCheckFailure, saveFailureReport } from '../output/save-failure-report.ts'

@@ -8,6 +8,7 @@ import {
   isInconclusive,
 } from '../../../app/model/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
+import { describeRaceSearch } from '../../../app/model/protocol/race-types.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { formatTime, pluralize } from '../../../app/model/trace/text/format-value.ts'
 import {
@@ -159,6 +160,7 @@ export function formatExerciseVerdict(
   }
   const { question } = getExerciseTask(exercise, description)
   const notes = [
+    derived.raceSearch && describeRaceSearch(derived.raceSearch),
     waived &&
       `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`,
     success,

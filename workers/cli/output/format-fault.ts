@@ -40,6 +40,19 @@ export function formatFaultForTerminal(fault: Fault): string {
       const held = tables && `, and some writes to ${tables} commit late`
       return `transactions overlap in ${target}${held || delay || window}`
     }
+    case 'hold': {
+      const steps = {
+        start: 'request',
+        message: 'message',
+        result: 'result',
+        commit: 'commit',
+        row: 'second row',
+      }
+      const { step, event, forMs, endsLoad, endsLoadAtMs = 0 } = fault
+      const end =
+        endsLoad === undefined ? '' : `, and no ${endsLoad} is sent after ${endsLoadAtMs} ms`
+      return `the ${steps[step]} of event ${event} is held for ${forMs} ms${end}`
+    }
     case 'overtake': {
       const others = fault.by === 1 ? 'the next message' : `the next ${fault.by} messages`
       return `message ${fault.nth} to ${fault.to} is overtaken by ${others}`

@@ -17,32 +17,11 @@ import type {
 } from '../../../app/model/protocol/order-types.ts'
 import { isFailingKind } from '../../../app/model/protocol/order-types.ts'
 import { formatRow } from '../../../app/simulation/postgres/orders/order-outcome.ts'
+import { formatColumns } from './format-columns.ts'
 import { wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
 const t: OrderTranslator = createTranslator({ locale: 'en', messages })
-
-export interface ColumnEntry {
-  readonly column: number
-  readonly paragraphs: readonly string[]
-}
-
-/** Formats entries in the order of time, each in its own column. */
-export function formatColumns(
-  headings: readonly string[],
-  entries: readonly ColumnEntry[],
-  totalWidth: number,
-): string[] {
-  const width = Math.floor((Math.min(totalWidth, 120) - 2) / headings.length) - 3
-  const formatLine = (cells: readonly string[]): string =>
-    `  ${cells.map((cell) => cell.padEnd(width)).join(' │ ')}`.trimEnd()
-  const wrap = (text: string): string[] =>
-    wrapText(text, width).flatMap((line) => line.match(new RegExp(`.{1,${width}}`, 'gu')) ?? [])
-  const body = entries.flatMap(({ column, paragraphs }) =>
-    paragraphs.flatMap(wrap).map((text) => headings.map((_, i) => (i === column ? text : ''))),
-  )
-  return [headings, headings.map(() => '─'.repeat(width)), ...body].map(formatLine)
-}
 
 const maxShownRows = 8
 

@@ -1,4 +1,5 @@
 /** Formats what a sweep tried and what it did not try for the terminal. */
+import { describeRaceSearch } from '../../../app/model/protocol/race-types.ts'
 import type {
   SweepCoverage,
   SweepMode,
@@ -35,6 +36,7 @@ export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width:
     ...(races?.runs
       ? indent(`Overlapping transactions: ${pluralize(races.runs, 'run')}, with invariants only.`)
       : []),
+    ...(races?.search ? indent(describeRaceSearch(races.search)) : []),
     'Not tried',
     ...(races?.untested ? indent('Overlapping transactions: a race test did not finish.') : []),
     ...describeNotTried(coverage, limited || mode === 'mix').flatMap(indent),

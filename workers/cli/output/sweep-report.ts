@@ -1,4 +1,5 @@
 /** Prints the findings of a sweep and decides its exit code. */
+import { formatList } from '../../../app/model/lab/name-suggestions.ts'
 import type {
   ShrunkViolation,
   SweepMode,
@@ -85,9 +86,12 @@ export function formatSweepFindings(
     ]
   }
   const count = pluralize(result.schedules, ...nouns[spec.mode])
-  const { runs = 0, untested = null } = result.races ?? {}
-  const races = runs === 0 ? '' : ` and ${pluralize(runs, 'run')} with overlapping transactions`
-  const head = `${count} (${formatSignificantDigits(result.perSecond)} per second)${races}`
+  const { runs = 0, untested = null, search } = result.races ?? {}
+  const head = formatList([
+    `${count} (${formatSignificantDigits(result.perSecond)} per second)`,
+    ...(runs === 0 ? [] : [`${pluralize(runs, 'run')} with overlapping transactions`]),
+    ...(search?.orders ? [`${pluralize(search.orders, 'order')} with a held step`] : []),
+  ])
   const verdict =
     result.violations === 0
       ? terminal.style(

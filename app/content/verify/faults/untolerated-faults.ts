@@ -22,6 +22,7 @@ export const builtinCheckTitles: Readonly<Record<BuiltinCheckId, string>> = {
 /** Returns the component that a fault acts on, or the two ends of its link. */
 export function listFaultTargets(fault: Fault): string[] {
   if (fault.kind === 'partition') return [fault.a, fault.b].filter((side) => side !== '*')
+  if (fault.kind === 'hold') return []
   if ('from' in fault) return [fault.from, fault.to]
   if ('target' in fault) return [fault.target]
   return [fault.kind === 'start' ? fault.service : fault.to]

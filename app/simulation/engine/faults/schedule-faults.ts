@@ -113,6 +113,9 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
         sim.triggeredFaults.add(fault)
         sim.databases?.delayCommits(parseDatabaseTarget(fault.target)!, fault, sim.endUs)
         break
+      case 'hold':
+        // `StepHolds` applies this fault when its step occurs.
+        break
       case 'overtake':
         // The delivery reorderer applies this fault when a message arrives.
         break
@@ -127,6 +130,7 @@ const brokerFaultKinds = selectFaultKinds({
   crash: true,
   restart: true,
   overlap: false,
+  hold: false,
   start: false,
   stop: true,
   pause: false,
@@ -147,6 +151,7 @@ const databaseFaultKinds = selectFaultKinds({
   pause: true,
   slow: true,
   overlap: true,
+  hold: false,
   start: false,
   stop: false,
   partition: false,

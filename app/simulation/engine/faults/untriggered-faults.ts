@@ -41,6 +41,7 @@ function listTriggeredFaults(
     case 'slow':
     case 'skew':
     case 'overlap':
+    case 'hold':
       return [...sim.triggeredFaults]
     case 'partition':
       return [...sim.triggeredFaults, ...faults.filter((fault) => isOngoingPartition(sim, fault))]

@@ -116,6 +116,7 @@ export class LoadGenerator implements LoadGeneratorCaller {
   }
 
   get #exhausted(): boolean {
+    if (this.#run.holds?.hasEnded(this.spec.method, this.#run.now)) return true
     return this.spec.count !== undefined && this.#sentCount >= this.spec.count
   }
 
@@ -133,6 +134,16 @@ export class LoadGenerator implements LoadGeneratorCaller {
       run.end({ code: 'lab', message, file: 'lab.ts', event: run.recorder.count })
       return false
     }
+    const holdUs = run.holds?.take('start', run.recorder.count + 1) ?? 0
+    if (holdUs === 0) return this.#send(n, payload)
+    const send = () => this.#send(n, payload)
+    run.scheduler.add(run.now + holdUs, ScheduledActionCode.callback, null, send, null, 0, 0)
+    return false
+  }
+
+  #send(n: number, payload: unknown): boolean {
+    const { spec } = this
+    const run = this.#run
     const call = run.calls.take()
     call.load = this
     call.fromLane = this.lane

@@ -125,6 +125,11 @@ export function createMessageSender(
       refuseWhileBlocked(sim, current, 'send or acknowledge a message')
     const outcome = sim.network.send(sim.now, from, to, connectionMode, bytes)
     log?.sent(span, from, to, isConfirmation)
+    const holdUs = outcome.arrival < 0 ? 0 : (sim.holds?.take('message', span) ?? 0)
+    if (holdUs > 0) {
+      outcome.arrival += holdUs
+      outcome.reason ||= `fault: held for ${holdUs / 1000} ms`
+    }
     if (outcome.reason === '') return outcome
     const isLost = outcome.arrival < 0 && outcome.brokenAt < 0
     const kind = isLost

@@ -154,7 +154,9 @@ function respond(
   detachCallFromInstance(instance, call)
   if (!call.settled || call.connection !== null) {
     const isInline =
-      call.isInline && sim.network.trySendInline(sim.now, instance.lane, call.fromLane)
+      call.isInline &&
+      !sim.holds?.has('message', row) &&
+      sim.network.trySendInline(sim.now, instance.lane, call.fromLane)
     if (isInline) {
       sim.messageLog?.inline(instance.lane, call.fromLane, 0)
       settleLoad(sim, call, failure, result, row, true)

@@ -3,12 +3,11 @@
  * that every answer faces the same faults.
  */
 
-import type { Fault } from '../../../model/sdk/orrery.d.ts'
+import type { Fault, SkippedTrials } from '../../../model/sdk/orrery.d.ts'
 import { getUniqueFaultTargetName } from '../../../model/trace/fault-target-names.ts'
 import { EventKind } from '../../../model/trace/format.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
 import { randomStreamIds, SeededRandom } from '../../engine/random.ts'
-import type { PlainExercise } from './plain-exercise.ts'
 
 export interface DefaultFault {
   readonly fault: Fault
@@ -38,7 +37,7 @@ const nearbyCrashes = 12
 const nearbyDuplicates = 6
 
 /** Returns the faults for one seed. Each is injected in a separate run. */
-export function drawDefaultFaults({ skip = {} }: PlainExercise, run: ReferenceRun): DefaultFault[] {
+export function drawDefaultFaults(skip: SkippedTrials, run: ReferenceRun): DefaultFault[] {
   const lastRow = run.trace.rowAt(Math.round(run.endMs * 1000 * faultWindowShare))
   return [
     ...(skip.duplicate === undefined ? drawDuplicates(run, lastRow) : []),

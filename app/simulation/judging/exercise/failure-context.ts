@@ -27,7 +27,9 @@ export function findFailureContext(
     // Overlapping transactions have no event of their own, and they concern every request.
     faults: faults.filter(
       (fault) =>
-        fault.kind === 'overlap' || story.faults.some((row) => isRowOf(trace, row, fault, faults)),
+        fault.kind === 'overlap' ||
+        fault.kind === 'hold' ||
+        story.faults.some((row) => isRowOf(trace, row, fault, faults)),
     ),
     location: line ? { ...line.location!, atMs: line.atMs } : null,
     story,

@@ -2,6 +2,7 @@
 
 import type { LabFiles, RunSpec } from '../../../model/protocol/run-types.ts'
 import type { Fault } from '../../../model/sdk/orrery.d.ts'
+import type { Probe, ProbeRequest } from '../races/race-probe.ts'
 import type { FinishedRunOutcome } from '../run-outcome.ts'
 import type { DefaultFault } from './draw-default-faults.ts'
 import type { EditableExercise } from './exercise-files.ts'
@@ -26,7 +27,7 @@ export interface ExerciseOutline {
 /** Asks for a run of which only the outcome is kept. */
 export interface TrialTask extends RunSpec {
   readonly kind: 'trial'
-  readonly exercise: string
+  readonly probe?: ProbeRequest | undefined
   readonly plansCrashes?: boolean
   readonly drawsDefaultFaults?: boolean
   /** Keeps the delays of a race test, but executes its transactions one at a time. */
@@ -40,6 +41,9 @@ export interface TrialResult {
   readonly triggered: readonly Fault[]
   readonly crashPlans: readonly (readonly Fault[])[]
   readonly defaultFaults: readonly DefaultFault[]
+  readonly probe?: Probe
+  /** The names of the checks that are invariants. */
+  readonly invariants: readonly string[]
 }
 
 export type ExerciseTaskSpec = OutlineTask | TrialTask

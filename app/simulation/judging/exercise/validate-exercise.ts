@@ -26,7 +26,9 @@ export function findExerciseFieldProblem(
     return "must list at least one file under editable, as in editable: ['order.ts']."
   }
   if (!Array.isArray(start)) return 'has an invalid start. Use an array of edits.'
-  const { faultScenario } = exercise
+  const { faultScenario, maxHoldMs = 0 } = exercise
+  if (!(Number.isFinite(maxHoldMs) && maxHoldMs >= 0))
+    return 'has an invalid maxHoldMs. Use a number that is not negative.'
   if (faultScenario !== undefined && !scenarios.includes(faultScenario))
     return `has the unknown faultScenario '${faultScenario}'. Available scenarios: ${scenarios.join(', ')}.`
   return findSkipProblem(skip, scenarios)
@@ -57,6 +59,7 @@ const exerciseFields: Record<keyof Exercise, true> = {
   targets: true,
   trials: true,
   races: true,
+  maxHoldMs: true,
   faultScenario: true,
   skip: true,
   suspends: true,

@@ -30,6 +30,7 @@ const sweptKinds = selectFaultKinds({
   deliver: false,
   // The race tests have their own summary.
   overlap: false,
+  hold: false,
 })
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }

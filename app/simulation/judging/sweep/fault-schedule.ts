@@ -50,6 +50,8 @@ export function getFaultTargetName(fault: Fault): string {
     case 'skew':
     case 'overlap':
       return fault.target
+    case 'hold':
+      return `event ${fault.event}`
     case 'start':
       return fault.service
     case 'partition':

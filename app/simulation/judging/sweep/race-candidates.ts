@@ -215,5 +215,7 @@ export function mergeRaceSummaries(results: readonly { readonly races?: RaceTest
   const all = results.flatMap(({ races }) => races ?? [])
   if (all.length === 0) return {}
   const untested = all.find((summary) => summary.untested !== null)?.untested ?? null
-  return { races: { runs: all.reduce((sum, { runs }) => sum + runs, 0), untested } }
+  const runs = all.reduce((sum, summary) => sum + summary.runs, 0)
+  const search = all.find((summary) => summary.search)?.search
+  return { races: { runs, untested, ...(search && { search }) } }
 }

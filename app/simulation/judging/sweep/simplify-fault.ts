@@ -62,6 +62,7 @@ export function listSimplerFaults(fault: Fault): Fault[] {
       ]
     case 'deliver':
     case 'overlap':
+    case 'hold':
       return []
     default:
       fault satisfies never

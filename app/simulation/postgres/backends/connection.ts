@@ -24,6 +24,7 @@ import type {
   CompletedReply,
   LoginSettings,
   PostgresCluster,
+  RowPause,
   WaitingReply,
 } from '../wire/cluster-interface.ts'
 import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
@@ -83,6 +84,8 @@ export class BackendConnection {
   statementReply: CompletedReply | null = null
   /** Whether a statement outside a transaction block awaits {@link endStatement}. */
   isCommitPending = false
+  /** The time for which the next statement pauses after its first row. */
+  rowPauseUs = 0
   /** The rows that a request has committed before it waited or exited. The reader empties it. */
   earlyChanges: readonly RowChangeNotice[] = []
   readonly #cluster: PostgresCluster
@@ -166,7 +169,8 @@ export class BackendConnection {
       wire.describePortal()
       wire.execute()
       wire.sync()
-      this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver), stop)
+      const pause = this.rowPauseUs > 0 ? { after: 1, forUs: this.rowPauseUs } : undefined
+      this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver), stop, pause)
       if (name !== '' && response.hasParsed) this.preparedNames.add(name)
       response.error = explainSqlParameterCountMismatch(response.error, params.length)
     }
@@ -299,11 +303,12 @@ export class BackendConnection {
   *#exchange(
     description = createEmptyPgDescription(),
     stop?: CommitStop,
+    pause?: RowPause,
   ): PausableWork<CompletedReply | null> {
     const length = this.#wire.take()
     const reply: BackendReply =
       this.endError === null
-        ? this.#cluster.send(this.processId, length, stop)
+        ? this.#cluster.send(this.processId, length, stop, pause)
         : { state: 'ended', processId: this.processId, length: 0 }
     return yield* this.#receive(reply, description)
   }

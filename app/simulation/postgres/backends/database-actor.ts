@@ -86,6 +86,7 @@ export class DatabaseActor<J extends DatabaseJob> {
       nowUs: () => host.nowUs(),
       getWaitedUs: () => port.waitedUs,
       getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
+      holdRow: (job) => host.takeHoldUs?.('row', job as J) ?? 0,
       holdCommit: (job) => host.holdCommit?.(job as J) ?? 0,
       ...options,
     }

@@ -45,6 +45,7 @@ export interface JobContext extends DatabaseActorOptions {
   getWaitedUs(): number
   getSlowdownFactor(job: DatabaseJob): number
   holdCommit(job: DatabaseJob): number
+  holdRow(job: DatabaseJob): number
 }
 
 export const getMigrationKey = (service: string, sql: string): string => `${service}\0${sql}`
@@ -380,6 +381,7 @@ export class JobExecutor {
   *#executeStatement(job: DatabaseJob, stop?: CommitStop): PausableWork<SqlStatementInfo | null> {
     const driver = createDriverResult(job.session)
     const { sql, params, driverOptions } = job
+    this.#connection.rowPauseUs = this.#context.holdRow(job)
     const statement = yield* this.#connection.execute(
       sql,
       params ?? [],

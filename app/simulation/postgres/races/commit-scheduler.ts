@@ -1,9 +1,13 @@
 import type { CommitHold, OverlapOptions } from '../../../model/sdk/orrery.d.ts'
+import {
+  getRowsId,
+  listWrittenRowsIds,
+  TableAccessAnalyzer,
+} from '../../../model/trace/table-access.ts'
 import { msToUs } from '../../engine/instances/timers.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 import { type ExecutedStatement, type FoundConflicts, findConflicts } from './find-conflicts.ts'
 import { TransactionOverlapDetector } from './overlap-detector.ts'
-import { getRowsId, listWrittenRowsIds, TableAccessAnalyzer } from './table-access.ts'
 
 /** Conflicts are sought only among the first statements of a run, which bounds the cost. */
 const maxRecordedStatements = 5_000

@@ -8,14 +8,14 @@ import {
   harmlessHoldMs,
   type TransactionOverlap,
 } from '../../../model/protocol/race-types.ts'
-import type { DatabaseJob } from '../session-types.ts'
 import {
   getRowsId,
   listKeys,
   listWrittenRowsIds,
   type TableAccess,
   type TableAccessAnalyzer,
-} from './table-access.ts'
+} from '../../../model/trace/table-access.ts'
+import type { DatabaseJob } from '../session-types.ts'
 
 export interface ExecutedStatement
   extends Pick<DatabaseJob, 'sql' | 'params' | 'transaction' | 'hasCommitted' | 'request'> {

@@ -1,16 +1,20 @@
-import type { LabProcessReport } from '../../model/protocol/lab-process-messages.ts'
-import type { SweepDoneReport, SweepResult, SweepSpec } from '../../model/protocol/sweep-types.ts'
-import { mergeSweepCoverage } from '../judging/sweep/coverage.ts'
-import { mergeSweepResults } from '../judging/sweep/merge-sweep-results.ts'
-import { createAbortedRaceTests, selectRaceCandidates } from '../judging/sweep/race-candidates.ts'
-import type { LabProcessJobHandle } from './lab-process-job.ts'
-import { runParallelSweep } from './parallel-sweep.ts'
-import type { Supervisor } from './supervisor.ts'
+import type { LabProcessReport } from '../model/protocol/lab-process-messages.ts'
+import type { SweepDoneReport, SweepResult, SweepSpec } from '../model/protocol/sweep-types.ts'
+import { mergeSweepCoverage } from '../simulation/judging/sweep/coverage.ts'
+import { mergeSweepResults } from '../simulation/judging/sweep/merge-sweep-results.ts'
+import {
+  createAbortedRaceTests,
+  selectRaceCandidates,
+} from '../simulation/judging/sweep/race-candidates.ts'
+import type { LabProcessJobHandle } from '../simulation/supervisor/lab-process-job.ts'
+import { runParallelSweep } from '../simulation/supervisor/parallel-sweep.ts'
+import type { Supervisor } from '../simulation/supervisor/supervisor.ts'
+import { searchSweepRaces } from './search-sweep-races.ts'
 
 /**
- * Runs a sweep in `parts` processes. One process then runs the race tests and shrinks the example
- * of each failed check. The result does not depend on `parts`. A stopped job keeps what it has
- * found so far.
+ * Runs a sweep in `parts` processes. The race tests and the search for races follow, and one
+ * process shrinks the example of each failed check. The result does not depend on `parts`. A
+ * stopped job keeps what it has found so far.
  */
 export function sweepAndShrink(
   supervisor: Supervisor,
@@ -22,16 +26,17 @@ export function sweepAndShrink(
   const sweepJob = runParallelSweep(supervisor, spec, parts, (report) => {
     if (report.type !== 'sweep-done') listener(report)
   })
-  let current = sweepJob
+  let current: { stop(): void } = sweepJob
   const { id } = sweepJob
   const addRaceTests = async ({ raceCandidates, ...swept }: SweepResult): Promise<SweepResult> => {
     if (stopped || swept.error !== null || raceCandidates === undefined) return swept
     const selected = { ...spec, raceCandidates: selectRaceCandidates(raceCandidates) }
-    current = supervisor.sweep(selected, (report) => {
+    const job = supervisor.sweep(selected, (report) => {
       if (report.type === 'sweep-progress') listener({ ...report, run: id })
       else if (report.type !== 'sweep-done') listener(report)
     })
-    const { failedRaceRuns: _, ...raced } = (await current.done).result
+    current = job
+    const { failedRaceRuns: _, ...raced } = (await job.done).result
     // A process that was terminated has reported nothing.
     if (raced.races === undefined) {
       const races = { runs: 0, untested: createAbortedRaceTests(raced.error!.message) }
@@ -42,8 +47,21 @@ export function sweepAndShrink(
     const first = swept.first === null ? raced.first : null
     return mergeSweepResults([swept, { ...raced, examples, first }], raced.error)
   }
+  const addSearch = (swept: SweepResult): Promise<SweepResult> | SweepResult => {
+    const isDecided = stopped || swept.error !== null || swept.violations > 0
+    const isOtherShard = (spec.shard?.index ?? 0) > 0
+    if (isDecided || isOtherShard || spec.mode === 'comparisons' || swept.schedules === 0)
+      return swept
+    const job = searchSweepRaces(supervisor, spec, swept, {
+      getConcurrency: () => parts,
+      onProgress: ({ done, total }) =>
+        listener({ type: 'sweep-progress', run: id, done, total, violations: 0, racing: true }),
+    })
+    current = job
+    return job.done
+  }
   const runToCompletion = async (): Promise<SweepDoneReport> => {
-    const found = await addRaceTests((await sweepJob.done).result)
+    const found = await addSearch(await addRaceTests((await sweepJob.done).result))
     const result = {
       ...found,
       coverage: found.coverage ?? mergeSweepCoverage(spec, [found], found),
@@ -56,11 +74,12 @@ export function sweepAndShrink(
     if (stopped || result.error !== null || hasNothingToShrink) {
       return finish({ type: 'sweep-done', run: id, result })
     }
-    current = supervisor.sweep({ ...spec, reduce: result.examples }, (report) => {
+    const job = supervisor.sweep({ ...spec, reduce: result.examples }, (report) => {
       if (report.type === 'sweep-progress') listener({ ...report, run: id, reducing: true })
       else if (report.type !== 'sweep-done') listener(report)
     })
-    const { shrunk, error } = (await current.done).result
+    current = job
+    const { shrunk, error } = (await job.done).result
     return finish({ type: 'sweep-done', run: id, result: { ...result, shrunk, error } })
   }
   const stop = () => {

@@ -2,7 +2,8 @@
  * Estimates from its text which tables a statement reads and writes. The estimate only directs the
  * race tests and warnings, so a mistake can miss a race, but it cannot change a verdict.
  */
-import type { DatabaseJob } from '../session-types.ts'
+
+type Params = readonly unknown[] | null
 
 export interface TableAccess {
   /** The statement without its constants. */
@@ -122,7 +123,7 @@ export class TableAccessAnalyzer {
 }
 
 /** Returns the parameters that can be keys. If `indexes` is not empty, only those count. */
-export function listKeys(params: DatabaseJob['params'], indexes: readonly number[] = []): string[] {
+export function listKeys(params: Params, indexes: readonly number[] = []): string[] {
   const keys: string[] = []
   for (const param of indexes.length > 0 ? indexes.map((i) => params?.[i]) : (params ?? [])) {
     const text = typeof param === 'object' && param !== null && 'text' in param ? param.text : param
@@ -136,8 +137,5 @@ export const getRowsId = (table: string, key?: string): string =>
   key === undefined ? table : `${table} ${key}`
 
 /** Returns the IDs of everything that a statement with these parameters wrote to the tables. */
-export const listWrittenRowsIds = (
-  tables: readonly string[],
-  params: DatabaseJob['params'],
-): string[] =>
+export const listWrittenRowsIds = (tables: readonly string[], params: Params): string[] =>
   tables.flatMap((table) => [table, ...listKeys(params).map((key) => getRowsId(table, key))])
