@@ -86,7 +86,12 @@ export async function loadSuite(root: string, folder: string, name: string): Pro
     // Older commits have no layers in `app`, so `app/model/trace` is `app/trace` there.
     const older = path.join(folder, 'bench', id.replace(/app\/\w+/, 'app'))
     const withoutJudging = path.join(folder, 'bench', id.replace('/judging', ''))
-    return [source, withoutJudging, older].find((candidate) => existsSync(candidate)) ?? null
+    const withoutJudge = source.replace(
+      /judge.create-supervisor/,
+      'simulation/supervisor/supervisor',
+    )
+    const candidates = [source, withoutJudging, older, withoutJudge]
+    return candidates.find((candidate) => existsSync(candidate)) ?? null
   }
   await build({
     input: path.join(sources, `${name}.ts`),
