@@ -350,7 +350,7 @@ export class RaceSearch<Run, Result> {
     if (failures.length === 0) return null
     const passed = yield* repeat(early)
     const isExcused = failures.some(({ check }) => !passed.includes(check))
-    if (isExcused && attempt.apart) passed.push(...(yield* this.#holdApart(attempt.apart, forUs)))
+    if (isExcused && attempt.apart) passed.push(...(yield* this.#holdApart(attempt.apart, attempt)))
     failures = failures.filter(({ check }) => passed.includes(check))
     return failures.length === 0
       ? null
@@ -359,16 +359,27 @@ export class RaceSearch<Run, Result> {
 
   /**
    * Code can read its memory before its first step, so a delay of that step is already a race. The
-   * control is then the same hold in the run in which the two activities are far apart.
+   * controls are then the same hold while the two activities are far apart, and a later start.
    */
-  *#holdApart({ baseline, held, point }: Candidate, forUs: number): Plan<Run, Result, string[]> {
+  *#holdApart(
+    { baseline, held, point, shift }: Candidate,
+    { forUs, options }: Attempt,
+  ): Plan<Run, Result, string[]> {
     const period = { fromUs: held.startUs, toUs: held.startUs }
     const { probe } = yield* this.#probe(baseline.settings, { period })
     const at = findActivity(probe.activities, held)?.steps.findLast(
       ({ site }) => site === point.site,
     )
     if (at === undefined) return []
-    return yield* this.#listHeldChecks(addHolds(baseline.settings, holdStep(point.step, at, forUs)))
+    const later = {
+      ...createHold(shift!.step, shift!.event, shift!.forMs * 1000 + forUs),
+      ...options,
+    }
+    const apart = yield* this.#listHeldChecks(
+      addHolds(baseline.settings, holdStep(point.step, at, forUs)),
+    )
+    const late = yield* this.#listHeldChecks(addHolds(baseline.settings, later))
+    return apart.filter((check) => late.includes(check))
   }
 
   *#listHeldChecks(settings: RaceRunSettings): Plan<Run, Result, string[]> {

@@ -8,55 +8,19 @@ import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { countRaceColumns, showsLostUpdate } from '../../app/model/protocol/story-types.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
+import {
+  createBooth,
+  createTicketSpec,
+  noErrors,
+  readThenWrite,
+  sellAtomically,
+  type TicketOptions,
+  ticketExerciseFiles,
+} from '../fixtures/ticket-lab.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
 const supervisor = createRealSupervisor()
 afterAll(() => supervisor.close())
-
-interface Options {
-  readonly lab?: string
-  readonly check?: string
-  readonly schema?: string
-}
-
-const uniqueTickets = `(run) => {
-  const tickets = run.requests().filter(({ outcome }) => outcome === 'ok').map(({ result }) => result)
-  return new Set(tickets).size < tickets.length ? { because: 'A ticket was sold twice.' } : undefined
-}`
-const noErrors = `(run) => run.requests().filter(({ outcome }) => outcome !== 'ok').map(({ event }) => ({ event, because: 'A sale failed.' }))`
-
-/** Four sales arrive 300 ms apart, so they never overlap by themselves. */
-function createSpec(body: string, { lab = '', check = uniqueTickets, schema }: Options = {}) {
-  const files = {
-    'lab.ts': `import { burst, lab, scenario } from 'orrery'
-      export default lab({
-        ${lab}
-        services: { booth: { database: ${schema !== undefined} }, roll: {} },
-        scenarios: { main: scenario({ title: 'T', about: 'A.', endMs: 5000, load: [burst({ to: 'booth', method: 'sell', size: 1, everyMs: 300, count: 4, startMs: 100 })] }) },
-      })`,
-    'checks.ts': `import { always, sql } from 'orrery'
-      export default [always('sales are correct', ${check})]`,
-    'services/roll.ts': `import { handle } from 'orrery'
-      let last = 0
-      let leasedUntil = 0
-      handle('read', () => last)
-      handle('write', (value) => { last = value })
-      handle('advance', () => ++last)
-      handle('acquireLease', () => {
-        if (Date.now() < leasedUntil) return false
-        leasedUntil = Date.now() + 200
-        return true
-      })
-      handle('giveBack', () => { leasedUntil = 0 })`,
-    'services/booth.ts': `import { call, db, handle, sleep } from 'orrery'
-      ${schema === undefined ? '' : `await db.migrate(\`${schema}\`)`}
-      let sold = 0
-      handle('sell', async ({ n }) => {
-        ${body}
-      })`,
-  }
-  return { lab: { id: 'tickets', files }, variant: 'pattern', scenario: 'main', seed: 1, knobs: {} }
-}
 
 async function sweep(base: RunSpec) {
   const { result } = await sweepAndShrink(
@@ -79,8 +43,6 @@ async function tell(spec: RunSpec) {
   return { result: done.result, story: tellStory(run, toStoryWitness(done.result.checks[0]!)) }
 }
 
-const readThenWrite = `const ticket = (await call('roll', 'read')) + 1
-  await call('roll', 'write', ticket)`
 const withLease = `while (!(await call('roll', 'acquireLease'))) await sleep(20)
   ${readThenWrite}
   await call('roll', 'giveBack')
@@ -93,7 +55,7 @@ const sellAll = (
   on conflict (id) do update set sales = seats.sales + 1\`)`
 const inDatabase = { schema: seats, check: noErrors }
 
-test.each<[string, string, Options?]>([
+test.each<[string, string, TicketOptions?]>([
   ['a read and a write in another service', `${readThenWrite}\nreturn ticket`],
   [
     'a variable that is read before an await',
@@ -102,7 +64,7 @@ test.each<[string, string, Options?]>([
   ['a lease that expires', withLease],
   ['two batches in opposite orders', sellAll(`\${n % 2 ? 'asc' : 'desc'}`), inDatabase],
 ])('finds %s, and the failure replays', async (_, body, options) => {
-  const base = createSpec(body, options)
+  const base = createTicketSpec(body, options)
   const { first, violations } = await sweep(base)
   expect(violations).toBe(1)
   expect(first!.faults.map(({ kind }) => kind)).toContain('hold')
@@ -114,8 +76,8 @@ test.each<[string, string, Options?]>([
 
 const isFast = `(run) => run.requests().filter(({ latencyMs }) => latencyMs > 8).map(() => ({ because: 'A sale is slow.' }))`
 
-test.each<[string, string, Options?]>([
-  ['an atomic increment', `await call('roll', 'read')\nreturn call('roll', 'advance')`],
+test.each<[string, string, TicketOptions?]>([
+  ['an atomic increment', sellAtomically],
   ['a lease that outlasts the delays which the lab assumes', withLease, { lab: 'maxHoldMs: 100,' }],
   ['two batches in the same order', sellAll('asc'), inDatabase],
   ['a limit on latency', `${readThenWrite}\nreturn ticket`, { check: isFast }],
@@ -125,7 +87,7 @@ test.each<[string, string, Options?]>([
     { check: noErrors },
   ],
 ])('accepts %s', async (_, body, options) => {
-  const { violations, races } = await sweep(createSpec(body, options))
+  const { violations, races } = await sweep(createTicketSpec(body, options))
   expect(violations).toBe(0)
   expect(races!.search!.orders).toBeGreaterThan(0)
 })
@@ -139,7 +101,7 @@ test('the history of a SQL check shows the commit that broke it', async () => {
   })`
   const check =
     "sql`select 'The sum is ' || sum(sales) as because from booth.seats having sum(sales) <> 0`"
-  const { story } = await tell(createSpec(body, { schema: seats, check }))
+  const { story } = await tell(createTicketSpec(body, { schema: seats, check }))
   const requests = story.rows.filter(({ kind }) => kind === 'request')
   expect(requests.map(({ detail }) => detail)).toEqual(['n: 1', 'n: 2'])
   expect(showsLostUpdate(story)).toBe(true)
@@ -148,17 +110,12 @@ test('the history of a SQL check shows the commit that broke it', async () => {
 })
 
 test('an exercise rejects a race, and says what it tried', async () => {
-  const solution = `await call('roll', 'read')\nreturn call('roll', 'advance')`
-  const { lab } = createSpec(solution)
-  const exercises = `import { always, exercise } from 'orrery'
-    export default [exercise({ id: 'sell', level: 'rebuild', title: 'Sell', task: 'Sell.', hint: 'H.', scenario: 'main',
-      editable: ['booth.ts'], start: [], privateSolution: true, check: always('tickets are unique', ${uniqueTickets}) })]`
+  const lab = { id: 'tickets', files: ticketExerciseFiles }
   const grade = async (body: string) => {
-    const code = { 'booth.ts': createSpec(body).lab.files['services/booth.ts'] }
-    const files = { ...lab.files, 'exercises.ts': exercises }
-    return (await supervisor.grade({ lab: { ...lab, files }, exercise: 'sell', code }).done).verdict
+    const code = { 'booth.ts': createBooth(body) }
+    return (await supervisor.grade({ lab, exercise: 'sell', code }).done).verdict
   }
-  const solved = await grade(solution)
+  const solved = await grade(sellAtomically)
   expect(solved).toMatchObject({ solved: true, error: null })
   expect(solved.races!.search!.triedPairs).toBeGreaterThan(0)
   const { failed } = await grade(`${readThenWrite}\nreturn ticket`)

@@ -29,7 +29,7 @@ test('offers only the faults that have a target, starting with a crash at a time
     listApplicableForms(bare)
       .map(({ id }) => id)
       .join(' '),
-  ).toBe('crash-at crash-event pause slow skew partition restart start stop')
+  ).toBe('crash-at crash-event pause slow hold skew partition restart start stop')
   expect(listApplicableForms(targets)).toHaveLength(faultForms.length)
   expect(getFaultFieldChoices('stoppable', targets, {})).toEqual(['order#1', 'broker'])
   expect(getFaultFieldChoices('crashable', bare, {})).toEqual(['order#1'])
@@ -86,6 +86,7 @@ test('formats every kind of fault as text', () => {
       "the 1st message from order#1 to broker is delivered despite other faults",
       "the 1st message to order#1 is overtaken by the next one",
       "transactions overlap in database/order",
+      "the result of event 1 is held for 100 ms",
       "another order starts at 1 s",
       "order#1 shuts down at 1 s",
       "order#1 restarts at 1 s",
