@@ -69,7 +69,7 @@ export class RaceGrader {
     })
   }
 
-  /** A hold fits only one program, so the reference solution gets a search of its own. */
+  /** A hold fits only one program, so the reference solution gets its own search. */
   *#countsAgainstAnswer({ baseline, settings, failures }: FoundRace): ExercisePlan<boolean> {
     if (this.#runs.code.reference === null) return true
     const { probe } = yield* this.#runs.runReference(baseline)

@@ -155,7 +155,7 @@ export default [
     ],
     constraints: [
       'Any statement that accesses more than 50 pages counts as a scan.',
-      'A write can commit during a refresh.',
+      'A write can commit during a refresh, and it can be delayed by 200 ms.',
     ],
     success: 'An idle view now costs no scans, and no write is forgotten.',
     question: 'Why is a flag in memory not enough?',

@@ -126,6 +126,8 @@ export default lab({
       variant: 'kept-table',
     }),
   },
+  // The limits on staleness leave no time for a longer delay.
+  maxHoldMs: 200,
   charts: [
     { title: 'Read latency', unit: 'ms', series: ['readers.GET /rankings'] },
     { title: 'Write latency', unit: 'ms', series: ['reviewers.POST /reviews'] },

@@ -3,6 +3,8 @@ import type { FaultOfKind } from '../../../model/sdk/fault-kinds.ts'
 import type { Fault, HeldStep } from '../../../model/sdk/orrery.d.ts'
 
 export class StepHolds {
+  /** The run is longer by this time, so that a hold takes none of its time to catch up. */
+  readonly totalUs: number
   readonly #pending = new Map<string, FaultOfKind<'hold'>>()
   readonly #loadEndsUs = new Map<string, number>()
   readonly #triggered: Set<Fault>
@@ -15,6 +17,8 @@ export class StepHolds {
 
   private constructor(holds: readonly FaultOfKind<'hold'>[], triggered: Set<Fault>) {
     this.#triggered = triggered
+    const delays = holds.filter(({ step }) => step !== 'start')
+    this.totalUs = delays.reduce((sum, { forMs }) => sum + Math.round(forMs * 1000), 0)
     for (const hold of holds) {
       const { step, event, endsLoad, endsLoadAtMs = 0 } = hold
       this.#pending.set(`${step} ${event}`, hold)
