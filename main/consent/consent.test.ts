@@ -129,15 +129,19 @@ async function approve(params: ApiParams<'reviewCode'>): Promise<void> {
 async function expectBlocked(params: Partial<ApiParams<'startRun'>>): Promise<void> {
   const request = { lab, ...schedule, ...params }
   const { code } = params
-  const attempts = [
+  const attempts: (() => Promise<unknown>)[] = [
     () => run(params),
     () => run({ ...params, host: 'threads' }),
     () => client.exportProject(request),
     () => client.prepareRun({ ...request, history: true }),
     () => client.startSweep({ ...request, mode: 'seeds', seeds: 2 }),
     () => client.startSweep({ ...request, mode: 'comparisons', seeds: 1 }),
-    () => client.judgeExercise({ lab: request.lab, exercise: 'easy', ...(code && { code }) }),
   ]
+  // An exercise has its own files, so it runs no variant of the lab's workspace.
+  if (params.variant === undefined)
+    attempts.push(() =>
+      client.judgeExercise({ lab: request.lab, exercise: 'easy', ...(code && { code }) }),
+    )
   for (const attempt of attempts) await expect(attempt()).rejects.toMatchObject(consentFailure)
   expect(wasSent('FOREIGN')).toBe(false)
 }

@@ -287,6 +287,12 @@ const stores: Readonly<Record<string, Store>> = {
     read: ({ labs }) => labs.readFile('my-lab', 'lab.ts'),
     isPlainText: true,
   },
+  'races/own.sql': {
+    format: String,
+    save: ({ files }, version, base) => files.races.save('own', `${version}`, base),
+    read: async ({ files }) => (await files.races.list())[0]?.text,
+    isPlainText: true,
+  },
 }
 
 test('the list has every kind of data that the user can change', () => {

@@ -102,7 +102,12 @@ test.each([
   { stage: 4, runs: 8 },
 ])('plans $runs runs for stage $stage of the bank', async ({ stage, runs }) => {
   const challenge = readChallenges(folder).find(({ id }) => id === 'bank')!
-  const result = { checks: [], remarks: [], error: { code: 'stopped', message: 'Stopped.' } }
+  const result = {
+    checks: [],
+    remarks: [],
+    metrics: {},
+    error: { code: 'stopped', message: 'Stopped.' },
+  }
   const stopped = { result } as unknown as RunDoneReport
   const totals = new Set<number>()
   await judgeDesign(

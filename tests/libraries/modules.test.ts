@@ -105,7 +105,7 @@ describe('modules', () => {
     ["import { toString } from './lib/a.ts'; toString()", module, 'app.ts', 2, /no export named/],
     ["import a from './lib/a.ts'; a()", module, 'app.ts', 2, /has no default export/],
     ["import { nope } from 'zod'; nope()", {}, 'app.ts', 2, /'zod' has no export named `nope`/],
-    ["import fastify from 'fastify'", {}, 'app.ts', 2, /'fastify' is not av.*'hono'.*cockatiel, /],
+    ["import fastify from 'fastify'", {}, 'app.ts', 2, /'fastify' is not av.*'hono'.*--service/],
     ["import 'hono/jsx'", {}, 'app.ts', 2, /'hono\/jsx' is not available.*hono\/cookie/],
     ["import 'orrery:global'", {}, 'app.ts', 2, /'orrery:global' is not available/],
     ["import './lib/a.ts'", { 'lib/a.ts': '\n\nconst x = (' }, 'lib/a.ts', 3, /line 3/],

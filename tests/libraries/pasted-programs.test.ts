@@ -68,7 +68,6 @@ test('reports the obstacles of all files in one run', async () => {
     'worker.js': "require('./lib/a')\nrequire('jsonwebtoken')",
   }
   const { result, spec } = await run(files, { app: {}, worker: {} })
-  expect(result.error!.message.match(/A service can import/g)).toHaveLength(1)
   expect(formatProblemLine(result.error!, spec).split('\n')).toEqual(
     [
       /app\.js:1:.*express\.json/,

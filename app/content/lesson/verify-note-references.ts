@@ -100,7 +100,9 @@ function verifySectionLinks(
   const targets = [...headings, ...labIds]
   const links = blankOutCode(file).matchAll(/\[([^\]]*)\]\((#([^\s)?]*)[^\s)]*)\)/g)
   return [...links].map(({ index: at, 1: text = '', 2: address = '', 3: id = '' }) => {
-    if (targets.includes(id)) return { at, text, address, found: id, problem: null }
+    // An address such as `#/races` is a page of the app.
+    if (targets.includes(id) || id.startsWith('/'))
+      return { at, text, address, found: id, problem: null }
     const closest = findClosestName(id, targets)
     const advice =
       closest === undefined ? 'Write it in lowercase with hyphens.' : `Did you mean #${closest}?`

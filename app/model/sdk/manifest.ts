@@ -287,6 +287,8 @@ export const sdkTypeExports: readonly string[] = [
   'GateCall',
   'GateRequest',
   'GateLevel',
+  'HeldStep',
+  'HoldOptions',
   'HistoryData',
   'HistoryRecord',
   'HistoryTone',

@@ -61,8 +61,6 @@ export const untracedHeaders = Symbol('untracedHeaders')
 
 export interface HttpResponseMessage extends HttpMessage {
   [untracedHeaders]?: HttpHeaderRecord
-  /** Set if the server adds no `Content-Type`, although it usually does. */
-  isUntyped?: true
   readonly status: number
   /** Present only if it is not the standard reason phrase. */
   readonly statusText?: string

@@ -90,8 +90,7 @@ export function addDefaultResponseHeaders(
   const hasBody = hasLength || 'transfer-encoding' in headers
   // The server writes its own spelling of the type if the handler has set no header.
   const isPlain = headers['content-type'] === standardType && Object.keys(headers).length === 1
-  if (!message.isUntyped && (isPlain || (hasBody && !('content-type' in headers))))
-    headers['content-type'] = serverType
+  if (isPlain || (hasBody && !('content-type' in headers))) headers['content-type'] = serverType
   headers.date ??= formatDate(nowUs)
   if (!('connection' in headers)) {
     headers.connection = closes ? 'close' : keepAliveHeaders.connection

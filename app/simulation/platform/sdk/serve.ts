@@ -109,12 +109,12 @@ function encodeResponse(
   const { method } = request
   const body = method === 'HEAD' ? null : readResponseBody(site, response)
   const { status, headers } = response
+  // The client then receives the server's default type.
   if (isUntyped) headers.delete('content-type')
   const encodeWhole = (content: BodyContent | null): HttpResponseMessage => {
     const message = encodeParts(site, method, { status, headers, content })
     if (sendsHonoHeaders) omitForwardedResponseDefaults(message, site.sim.now)
     if (untraced !== null) message[untracedHeaders] = untraced
-    if (isUntyped) message.isUntyped = true
     return announceKeepAlive(message, request, server)
   }
   const isStream = body instanceof ReadableStream
@@ -126,7 +126,6 @@ function encodeResponse(
     else head.headers['content-length'] = String(countBytes(body))
   }
   if (untraced !== null) head[untracedHeaders] = untraced
-  if (isUntyped) head.isUntyped = true
   return sendWebResponse(site, caller, { head, body, encodeWhole })
 }
 
