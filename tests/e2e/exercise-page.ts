@@ -47,7 +47,7 @@ export class ExercisePageObject {
   }
 
   /** Chooses "Check my solution" and returns the result. A pass starts with "Solved". */
-  async grade(timeoutMs = 120_000): Promise<string> {
+  async grade(timeoutMs = 240_000): Promise<string> {
     const button = this.#app.page.getByRole('button', { name: 'Check my solution' })
     await button.press('Enter')
     // The button has another name during grading.

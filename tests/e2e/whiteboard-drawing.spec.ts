@@ -180,6 +180,9 @@ test('the result shows the wrong data that the interviewer asked about', async (
   await skipToDesign(page)
   await click('Add a service')
   await click('remaining operations')
+  // The interviewer would otherwise ask about the overload.
+  await page.getByRole('combobox', { name: 'Instances' }).click()
+  await page.getByRole('option', { name: '4', exact: true }).click()
   await page.keyboard.press('Escape')
   await click(/^Database$/)
   await page.keyboard.press('Enter')
