@@ -22,6 +22,7 @@ const emptyResult = z.object({})
 const choiceSchema = z.strictObject({
   session: z.int().nonnegative().lt(orderLimits.sessions),
   pauseAfter: z.int().positive().exactOptional(),
+  pauseAfterLocks: z.int().positive().exactOptional(),
 })
 
 export const raceMethods = {

@@ -34,7 +34,9 @@ test('finds a deadlock, steps through it, and keeps each text', async ({ orrery 
     await page.getByRole('button', { name: 'Run' }).click()
     await expect(levels).toHaveText([/^Read CommittedFailed.*deadlock/, /Failed/, /Failed/])
     await expect(result).toContainText(/Tried all \d+ orders/)
-    await expect(steps).toContainText('Waits for a row of accounts that second has locked')
+    await expect(steps).toContainText(
+      /Waits for the row of accounts with id = \d, which session second/,
+    )
     await expect(steps).toContainText('deadlock detected (40P01)')
   })
 

@@ -174,8 +174,8 @@ test('names the mode and the holder of each wait, also in a queue', async () => 
   const { levels } = await search(readCommitted + readExample('blocking-migration'))
   const waits = levels[0]!.findings[0]!.simplest.steps.flatMap(({ wait }) => wait?.text ?? [])
   expect(waits).toEqual([
-    'Waits for AccessExclusiveLock on orders, on which report holds AccessShareLock.',
-    'Waits for AccessShareLock on orders, behind the request of migration for AccessExclusiveLock.',
+    'Waits for AccessExclusiveLock on orders, on which session report holds AccessShareLock.',
+    'Waits for AccessShareLock on orders, behind the request of session migration for AccessExclusiveLock.',
   ])
 })
 
@@ -189,6 +189,31 @@ test('names the table and the holder when a foreign key has locked the parent', 
     'deadlock',
     'Waits for a row of accounts that session 1 has locked or written (ShareLock on the transaction of session 1).',
   ])
+})
+
+test('names the row, and says that a foreign key needs it', async () => {
+  const { levels } = await search(`${readCommitted}${accounts}
+    create table orders (account integer references accounts);
+    -- session owner\nselect from accounts where id = 2 for update;
+    -- session buyer\ninsert into orders values (2);`)
+  expect(levels[0]!.findings[0]!.simplest.steps.flatMap(({ wait }) => wait?.text ?? [])).toEqual([
+    'Waits for the row of accounts with id = 2, which session owner has locked or written (ShareLock on the transaction of session owner). The check of a foreign key locks that row FOR KEY SHARE.',
+  ])
+})
+
+test.each([
+  ['lock table a, b;', 'lock table b, a;', 'deadlock'],
+  ['lock table a, b;', 'lock table a, b;', ''],
+  ['drop table a, b;', 'select from b, a;', 'deadlock'],
+  [
+    'create table c (a integer references a, b integer references b);',
+    'create table d (b integer references b, a integer references a);',
+    'deadlock',
+  ],
+])('pauses between the table locks of "%s" and "%s"', async (first, second, finding) => {
+  const setup = 'create table a (id integer primary key); create table b (id integer primary key);'
+  const sessions = `-- session first\n${first}\n-- session second\n${second}`
+  expect(await listFindings(`${readCommitted}${setup}\n${sessions}`)).toEqual([finding])
 })
 
 test('shows what each session would read after each step', async () => {

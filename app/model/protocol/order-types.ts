@@ -17,6 +17,8 @@ export interface OrderChoice {
   readonly session: number
   /** The session's next statement pauses after this many operations on rows. */
   readonly pauseAfter?: number
+  /** It pauses after this many locks on tables instead. */
+  readonly pauseAfterLocks?: number
 }
 
 export interface TextRows {
@@ -50,6 +52,8 @@ export interface OrderStep {
   /** True if an earlier step has begun the statement. */
   readonly continues: boolean
   readonly state: 'done' | 'failed' | 'waits' | 'pauses'
+  /** Present if it pauses between two locks on tables, and not between two rows. */
+  readonly isBetweenLocks?: true
   readonly result?: TextRows & { readonly tag: string }
   readonly error?: { readonly code: string; readonly message: string }
   readonly wait?: OrderWait
@@ -66,6 +70,8 @@ export interface ShownOrder {
   readonly steps: readonly OrderStep[]
   /** The tables after the last step. */
   readonly tables: readonly TableRows[]
+  /** The first query of the invariant that does not hold afterward. */
+  readonly brokenInvariant?: { readonly line: number; readonly sql: string }
   /** For an anomaly, each sentence says how one serial order differs. */
   readonly serialDifferences?: readonly string[]
 }
@@ -81,7 +87,7 @@ export interface LevelResult {
   /** `mixed` means that the sessions set different levels. */
   readonly level: IsolationLevel | 'mixed'
   readonly verdict: 'passed' | 'failed' | 'inconclusive'
-  /** The number of orders that ran, and of those in which a statement paused between two rows. */
+  /** The number of orders that ran, and of those in which a statement paused. */
   readonly orders: number
   readonly pausedOrders: number
   /** Why some orders did not run, or null if all did. */

@@ -19,7 +19,12 @@ export function OrderSteps(props: {
   const failed = steps.findIndex(({ error }) => error)
   useEffect(() => {
     const rows = area.current!.querySelectorAll(':scope > table > tbody > tr')
-    rows[selected ?? failed]?.scrollIntoView({ block: 'nearest' })
+    // The area shrinks when the results of further levels arrive.
+    const observer = new ResizeObserver(() =>
+      rows[selected ?? failed]?.scrollIntoView({ block: 'nearest' }),
+    )
+    observer.observe(area.current!)
+    return () => observer.disconnect()
   }, [selected, failed])
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
@@ -63,7 +68,7 @@ function StepCell({ step }: { step: OrderStep }) {
     <div className="order-step">
       <pre>
         {step.continues ? (
-          t('orders.continues')
+          t('orders.continues', { state: step.state })
         ) : (
           <HighlightedCode text={step.sql} language="sql" />
         )}
@@ -74,7 +79,8 @@ function StepCell({ step }: { step: OrderStep }) {
   )
 }
 
-function StepResult({ step: { state, result, error, wait } }: { step: OrderStep }) {
+function StepResult({ step }: { step: OrderStep }) {
+  const { state, result, error, wait, isBetweenLocks } = step
   if (error)
     return (
       <p className="step-error">
@@ -86,7 +92,7 @@ function StepResult({ step: { state, result, error, wait } }: { step: OrderStep 
     return (
       <p className="step-wait">
         <Icon name={state === 'pauses' ? 'pause' : 'lock'} size={13} />
-        {wait?.text ?? t('orders.pauses')}
+        {wait?.text ?? t('orders.pauses', { isBetweenLocks: `${isBetweenLocks}` })}
       </p>
     )
   const { columns, rows } = result

@@ -1,4 +1,5 @@
 /** The rows below an order: those that each session sees after a step, or those that remain. */
+
 import { useEffect, useRef } from 'react'
 import type {
   OrderProblem,
@@ -8,6 +9,7 @@ import type {
   ShownOrder,
   TableRows,
 } from '../../../app/model/protocol/order-types.ts'
+import { HighlightedCode } from '../../base/controls/HighlightedCode.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { findDifferingRows } from './differing-rows.ts'
 import { RowsTable } from './RowsTable.tsx'
@@ -39,6 +41,14 @@ export function OrderOutcome({ order }: { order: ShownOrder }) {
         <h3>{t('races.afterward')}</h3>
         <Tables tables={order.tables} views={[]} />
       </div>
+      {order.brokenInvariant && (
+        <div>
+          <h3>{t('orders.brokenInvariant', { line: order.brokenInvariant.line })}</h3>
+          <pre>
+            <HighlightedCode text={order.brokenInvariant.sql} language="sql" />
+          </pre>
+        </div>
+      )}
       {order.serialDifferences && (
         <div>
           <h3>{t('races.serialOrders')}</h3>

@@ -33,8 +33,9 @@ function formatRows({ rows }: TextRows): string {
   )
 }
 
-function formatStepResult({ state, result, error, wait }: OrderStep): string | null {
-  if (state === 'pauses') return `… ${t('orders.pauses')}`
+function formatStepResult(step: OrderStep): string | null {
+  const { state, result, error, wait, isBetweenLocks } = step
+  if (state === 'pauses') return `… ${t('orders.pauses', { isBetweenLocks: `${isBetweenLocks}` })}`
   if (wait) return `… ${wait.text}`
   if (error) return `✗ ${error.message} (${error.code})`
   if (result!.columns.length > 0) return `→ ${formatRows(result!)}`
@@ -44,7 +45,7 @@ function formatStepResult({ state, result, error, wait }: OrderStep): string | n
 function formatOrder(sessions: readonly string[], order: ShownOrder, width: number): string[] {
   const entries = order.steps.map((step) => {
     const paragraphs = [
-      step.continues ? t('orders.continues') : step.sql,
+      step.continues ? t('orders.continues', { state: step.state }) : step.sql,
       formatStepResult(step) ?? [],
     ]
     return { column: step.session, paragraphs: paragraphs.flat() }
@@ -53,7 +54,9 @@ function formatOrder(sessions: readonly string[], order: ShownOrder, width: numb
     const subject = table.omitsUnchanged ? `the changed rows of ${table.name}` : table.name
     return `Afterward, ${subject} (${table.columns.join(', ')}): ${formatRows(table)}`
   })
-  const notes = [...tables, ...(order.serialDifferences ?? [])]
+  const { brokenInvariant: broken } = order
+  const invariant = broken ? [`${t('orders.brokenInvariant', broken)} ${broken.sql}`] : []
+  const notes = [...tables, ...invariant, ...(order.serialDifferences ?? [])]
   const wrapped = notes.flatMap((note) => wrapText(note, width - 2)).map((line) => `  ${line}`)
   return [...formatColumns(sessions, entries, width), '', ...wrapped]
 }

@@ -1,7 +1,8 @@
 /** The input, the output, and the progress of one request to a backend. */
 import type {
   BackendReply,
-  RowPause,
+  StatementPause,
+  TableLock,
 } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { ComputationTimer } from './computation-timer.ts'
 import { LatchWaits } from './latch-waits.ts'
@@ -21,7 +22,8 @@ export class BackendRequest {
   outputBytes = 0
   tableStatements = 0
   rowOperations = 0
-  pause: RowPause | undefined
+  readonly tableLocks: TableLock[] = []
+  pause: StatementPause | undefined
   /** The number of transactions with an ID that it has committed. */
   writeCommits = 0
   /** Whether it has stopped before its Sync message. */

@@ -24,7 +24,7 @@ import type {
   CompletedReply,
   LoginSettings,
   PostgresCluster,
-  RowPause,
+  StatementPause,
   WaitingReply,
 } from '../wire/cluster-interface.ts'
 import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
@@ -169,7 +169,7 @@ export class BackendConnection {
       wire.describePortal()
       wire.execute()
       wire.sync()
-      const pause = this.rowPauseUs > 0 ? { after: 1, forUs: this.rowPauseUs } : undefined
+      const pause = this.rowPauseUs > 0 ? { afterRows: 1, forUs: this.rowPauseUs } : undefined
       this.statementReply = yield* this.#exchange(createEmptyPgDescription(driver), stop, pause)
       if (name !== '' && response.hasParsed) this.preparedNames.add(name)
       response.error = explainSqlParameterCountMismatch(response.error, params.length)
@@ -303,7 +303,7 @@ export class BackendConnection {
   *#exchange(
     description = createEmptyPgDescription(),
     stop?: CommitStop,
-    pause?: RowPause,
+    pause?: StatementPause,
   ): PausableWork<CompletedReply | null> {
     const length = this.#wire.take()
     const reply: BackendReply =

@@ -7,8 +7,32 @@ import type { OrderDatabase } from './order-database.ts'
 
 const rowLockTypes = ['transactionid', 'tuple', 'spectoken']
 
-/** A name such as `1` or `a` does not read as a name in a sentence. */
-const formatSession = (name: string): string => (/^(\d|.$)/.test(name) ? `session ${name}` : name)
+/** The mode of a tuple lock in `pg_locks` stands for a row-level mode. */
+const keyShareMode = 'AccessShareLock'
+
+interface AwaitedRow {
+  readonly table: string
+  /** Such as `id = 1`. It is absent if the table has no primary key, or if it cannot be read. */
+  readonly key: string | undefined
+  readonly mode: string
+}
+
+/** A session holds or awaits a tuple lock on the row for which it waits, unless it only inserts. */
+function findAwaitedRow(database: OrderDatabase, processId: number): AwaitedRow | undefined {
+  const [lock] = database.observe(`
+    select relation::regclass, format('(%s,%s)', page, tuple), mode,
+      (select string_agg(format('%L || %I::text', attname || ' = ', attname), ' || '', '' || ' order by attnum)
+       from pg_index join pg_attribute on attrelid = indrelid and attnum = any (indkey)
+       where indrelid = own.relation and indisprimary and not exists (
+         select from pg_locks
+         where relation = own.relation and locktype = 'relation' and mode = 'AccessExclusiveLock'))
+    from pg_locks own where pid = ${processId} and locktype = 'tuple'`)[0]!.rows
+  if (lock === undefined) return undefined
+  const [table, position, mode, keySql] = lock
+  const query = `select ${keySql} from only ${table} where ctid = '${position}'`
+  const key = keySql && database.observe(query)[0]!.rows[0]?.[0]
+  return { table: table!, key: key ?? undefined, mode: mode! }
+}
 
 /** PostgreSQL does not always record the table of a row, but a locking query names it. */
 function narrowTables(candidates: readonly string[], sql: string): readonly string[] {
@@ -25,7 +49,7 @@ export function describeWait(database: OrderDatabase, processId: number, sql: st
   const holders = blockerIds.flatMap(
     (id) => database.file.sessions[database.processIds.indexOf(id)]?.name ?? [],
   )
-  const who = formatList(holders.map(formatSession))
+  const who = formatList(holders.map((name) => `session ${name}`))
   const [names, modes] = database.observe(`
     select relname, relkind from pg_class where oid = any ('{${relationIds}}') and relkind <> 'i' order by 1;
     select pid, mode, granted from pg_locks
@@ -43,7 +67,14 @@ export function describeWait(database: OrderDatabase, processId: number, sql: st
   let text = `Waits for ${mode} on a lock of the type ${type}, which is held by ${who}.`
   if (rowLockTypes.includes(type)) {
     const subject = type === 'tuple' ? 'the row' : `the transaction of ${who}`
-    text = `Waits for a row${tables && ` of ${tables}`} that ${who} has locked or written (${mode} on ${subject}).`
+    const row = findAwaitedRow(database, processId)
+    const table = row?.table ?? tables
+    const name = row?.key
+      ? `the row of ${table} with ${row.key}, which`
+      : `a row${table && ` of ${table}`} that`
+    text = `Waits for ${name} ${who} has locked or written (${mode} on ${subject}).`
+    if (row?.mode === keyShareMode && !/\bkey\s+share\b/i.test(sql))
+      text += ' The check of a foreign key locks that row FOR KEY SHARE.'
   } else if (type === 'virtualxid')
     text = `Waits for the transaction of ${who} to end (${mode} on it).`
   else if (type === 'advisory')

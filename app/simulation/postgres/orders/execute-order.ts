@@ -1,7 +1,8 @@
 /** Executes the sessions of a file in one order. */
+
 import type { OrderChoice, OrderStep, TextRows } from '../../../model/protocol/order-types.ts'
 import { classifyStatement } from '../sql/classify-statement.ts'
-import type { BackendReply, WaitingReply } from '../wire/cluster-interface.ts'
+import type { BackendReply, TableLock, WaitingReply } from '../wire/cluster-interface.ts'
 import type { DatabaseErrorFields } from '../wire/response-parser.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
 import { describeWait } from './describe-wait.ts'
@@ -29,6 +30,7 @@ export interface ExecutedStep extends OrderStep {
   /** The session's {@link SessionScript.position} after the statement. */
   readonly position: number
   readonly rowOperations: number
+  readonly tableLocks: readonly TableLock[]
   /** Whether the session is in a transaction afterward. */
   readonly isInTransaction: boolean
   readonly fields?: DatabaseErrorFields
@@ -128,7 +130,8 @@ export class OrderExecution {
 
   #start(session: Session): void {
     const choice = this.choices.length - 1
-    const { pauseAfter: after } = this.choices[choice]!
+    const { pauseAfter: afterRows, pauseAfterLocks: afterTableLocks } = this.choices[choice]!
+    const { tableIds } = this.#database
     for (let isDone = false; !isDone && !this.#isCut;) {
       const statement = session.script.peek(session.isInTransaction)
       if (statement === undefined) return
@@ -136,7 +139,7 @@ export class OrderExecution {
       session.current = { statement, choice }
       isDone = !isLocal(statement)
       if (statement.line !== null) this.#database.onStatement(statement.line)
-      const pause = isDone && after !== undefined ? { after, forUs: 1 } : undefined
+      const pause = isDone ? { afterRows, afterTableLocks, tableIds, forUs: 1 } : undefined
       this.#receive(session, this.#database.send(session.processId, statement.sql, pause), true)
     }
   }
@@ -191,7 +194,16 @@ export class OrderExecution {
       const isDescribed = state === 'waits' && this.#options.describesWaits
       const wait = isDescribed && { wait: describeWait(database, session.processId, sql) }
       const { isInTransaction } = session
-      this.steps.push({ ...step, state, rowOperations: 0, isInTransaction, ...wait })
+      const isBetweenLocks =
+        state === 'pauses' && this.choices[choice]!.pauseAfterLocks !== undefined
+      const counts = { rowOperations: 0, tableLocks: [], isInTransaction }
+      this.steps.push({
+        ...step,
+        ...counts,
+        state,
+        ...wait,
+        ...(isBetweenLocks && { isBetweenLocks }),
+      })
       return
     }
     const result = database.readResults(reply).at(-1)
@@ -208,7 +220,8 @@ export class OrderExecution {
       current: null,
       isInTransaction: status !== PgTransactionStatus.idle,
     })
-    const counts = { rowOperations: reply.rowOperations, isInTransaction: session.isInTransaction }
+    const { rowOperations, tableLocks } = reply
+    const counts = { rowOperations, tableLocks, isInTransaction: session.isInTransaction }
     const { error, tag } = result
     if (error === null) {
       this.steps.push({ ...step, ...counts, state: 'done', result: { ...toTextRows(result), tag } })

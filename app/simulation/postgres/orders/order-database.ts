@@ -7,7 +7,7 @@ import type {
   BackendReply,
   LoginSettings,
   PostgresCluster,
-  RowPause,
+  StatementPause,
   WaitingReply,
 } from '../wire/cluster-interface.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
@@ -34,6 +34,9 @@ const role = 'race'
 const tablesSql = `
 select oid::regclass::text from pg_catalog.pg_class
 where oid >= 16384 and relkind in ('r', 'm') and relispopulated and relpersistence <> 't' order by 1`
+
+const tableIdsSql = `
+select oid from pg_catalog.pg_class where oid >= 16384 and relkind in ('r', 'p', 'm', 'v')`
 
 /** Moves every source of generated values. A sequence near its end stays as it is. */
 const varySql = `
@@ -68,6 +71,8 @@ export class OrderDatabase {
   readonly port: PostgresCluster
   /** The backend of each session. */
   readonly processIds: readonly number[]
+  /** The tables of the setup. */
+  readonly tableIds: readonly number[]
   /** Called before each statement of the file. */
   onStatement: (line: number) => void
   readonly #cluster: RestorableCluster
@@ -103,6 +108,7 @@ export class OrderDatabase {
     if (this.port.isBusy) this.observe('commit')
     const tables = this.#listTables()
     this.#initial = { version: this.port.catalogVersion, tables }
+    this.tableIds = this.observe(tableIdsSql)[0]!.rows.map(([id]) => Number(id))
     const isLarge = (table: string) =>
       this.observe(`select from ${table} offset ${maxWholeTableRows} limit 1`)[0]!.rows.length > 0
     this.#largeTables = new Set(tables.filter(isLarge))
@@ -137,7 +143,7 @@ export class OrderDatabase {
     for (const [index, id] of this.processIds.entries()) this.send(id, `set seed to 0.${index + 1}`)
   }
 
-  send(processId: number, sql: string, pause?: RowPause): BackendReply {
+  send(processId: number, sql: string, pause?: StatementPause): BackendReply {
     // A statement that waits has timers, which only `wake` may let expire.
     this.#nowUs += this.port.isBusy ? Math.min(this.#tickUs, 1_009) : this.#tickUs
     this.port.clock(this.#nowUs)

@@ -35,13 +35,17 @@ const deadlockCode = '40P01'
 const syntaxErrorCode = '42601'
 
 /** A long statement pauses near its start, in its middle, and near its end. */
-function listPausePoints(rowOperations: number): number[] {
-  const points = [1, 2, Math.floor(rowOperations / 2), rowOperations - 1]
-  return [...new Set(points)].filter((after) => after >= 1 && after < rowOperations)
+function listPausePoints(count: number): number[] {
+  const points = [1, 2, Math.floor(count / 2), count - 1]
+  return [...new Set(points)].filter((after) => after >= 1 && after < count)
 }
 
 const hasPause = (choices: readonly OrderChoice[]): boolean =>
-  choices.some(({ pauseAfter }) => pauseAfter !== undefined)
+  choices.some(({ pauseAfter, pauseAfterLocks }) => (pauseAfter ?? pauseAfterLocks) !== undefined)
+
+/** The modes up to ROW EXCLUSIVE, which queries and writes take, never conflict with each other. */
+const hasStrongLock = ({ tableLocks }: ExecutedStep): boolean =>
+  tableLocks.some(({ mode }) => mode > 3)
 
 const formatFailure = ({ session, position, error }: ExecutedStep): string =>
   `${session} ${position} ${error!.code}`
@@ -74,7 +78,8 @@ export class OrderSearch {
       throw new OrderFileError(describeSqlError(fields!), at)
     }
     this.#expectedFailures = new Set(failures.map(formatFailure))
-    if (!serial.some(({ holdsInvariant }) => holdsInvariant)) this.#requireTestableInvariant()
+    if (!serial.some(({ brokenInvariant }) => brokenInvariant === undefined))
+      this.#requireTestableInvariant()
   }
 
   #requireTestableInvariant(): void {
@@ -129,17 +134,24 @@ export class OrderSearch {
 
   /** An order has at most one pause. Those before `firstChoice` belong to an earlier branch. */
   #addPauses({ steps, choices }: OrderExecution, firstChoice: number, interruptions: number): void {
-    for (const [index, { choice, session, sql, rowOperations }] of steps.entries()) {
+    const canTablesConflict = steps.some(hasStrongLock)
+    for (const [index, { choice, session, sql, rowOperations, tableLocks }] of steps.entries()) {
       const hasCompany = steps.slice(index).some((later) => later.session !== session)
-      if (choice < firstChoice || !hasCompany || classifyStatement(sql).kind !== 'plain') continue
-      for (const pauseAfter of listPausePoints(rowOperations))
-        this.#addBranch([...choices.slice(0, choice), { session, pauseAfter }], interruptions + 1)
+      if (choice < firstChoice || !hasCompany) continue
+      const rows = classifyStatement(sql).kind === 'plain' ? listPausePoints(rowOperations) : []
+      const locks = canTablesConflict ? listPausePoints(tableLocks.length) : []
+      const pauses = [
+        ...rows.map((pauseAfter) => ({ session, pauseAfter })),
+        ...locks.map((pauseAfterLocks) => ({ session, pauseAfterLocks })),
+      ]
+      for (const pause of pauses)
+        this.#addBranch([...choices.slice(0, choice), pause], interruptions + 1)
     }
   }
 
   #classify(order: FinishedOrder): Set<FindingKind> {
-    const { ends, execution, holdsInvariant } = order
-    const kinds = new Set<FindingKind>(holdsInvariant ? [] : ['invariant'])
+    const { ends, execution, brokenInvariant } = order
+    const kinds = new Set<FindingKind>(brokenInvariant ? ['invariant'] : [])
     for (const { failure } of ends) {
       if (failure === undefined || this.#expectedFailures.has(formatFailure(failure))) continue
       const { code } = failure.error!
@@ -180,13 +192,15 @@ export class OrderSearch {
   #show(kind: FindingKind, choices: readonly OrderChoice[]): ShownOrder {
     const order = finishOrder(this.#database, followChoices(choices), { describesWaits: true })
     const steps = order.execution.steps.map(
-      ({ choice, position, rowOperations, isInTransaction, fields, ...step }) => step,
+      ({ choice, position, rowOperations, tableLocks, isInTransaction, fields, ...step }) => step,
     )
     const lengths = order.ends.map(({ length }) => length)
     const differences = kind === 'anomaly' && {
       serialDifferences: this.#serial.listDifferences(order, lengths),
     }
-    return { choices, steps, tables: order.tables, ...differences }
+    const broken = kind === 'invariant' && order.brokenInvariant
+    const invariant = broken && { brokenInvariant: { line: broken.line, sql: broken.sql } }
+    return { choices, steps, tables: order.tables, ...invariant, ...differences }
   }
 }
 

@@ -14,13 +14,14 @@ import {
   observeSteps,
   observeTables,
 } from './order-outcome.ts'
+import type { FileStatement } from './parse-order-file.ts'
 
 /** An order that has run to its end. */
 export interface FinishedOrder {
   readonly execution: OrderExecution
   readonly ends: readonly SessionEnd[]
   readonly tables: readonly TableRows[]
-  readonly holdsInvariant: boolean
+  readonly brokenInvariant: FileStatement | undefined
   /** Returns its outcome if only the first statements of each session count. */
   getOutcome(lengths: readonly number[]): Outcome
 }
@@ -45,7 +46,7 @@ export function finishOrder(
       ),
     ),
     tables,
-    holdsInvariant: invariants.every((statement) => isSatisfied(database.runOwn(statement))),
+    brokenInvariant: invariants.find((statement) => !isSatisfied(database.runOwn(statement))),
     getOutcome: (lengths) => [...observeSteps(execution.steps, lengths), ...tableObservations],
   }
 }
