@@ -19,9 +19,11 @@ import {
 } from '../../app/simulation/session/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../app/simulation/session/run-inputs.ts'
 import type { RunSession } from '../../app/simulation/session/run-session.ts'
+import type { StartDatabase } from '../sql/sql-check-runner.ts'
 import {
   findSqlCheckIdentifiers,
-  type SqlCheckOptions,
+  listSqlCheckQueries,
+  listUnlocatedFailures,
   SqlCheckRunner,
 } from '../sql/sql-check-runner.ts'
 import { buildRunInputs, isRunProblem, reevaluateLabDefinition } from './compile-lab.ts'
@@ -232,12 +234,14 @@ export class SimulationRunner {
     const definitionFiles = [...labDefinitionFiles, ...Object.keys(files).filter(isSupportFile)]
     const isQueried = definitionFiles.some((file) => files[file]?.includes('.query'))
     const start = () => this.pool.takeEmpty(isQueried ? [] : prepared.databases)
-    const querySql = await this.#prepareSqlChecks(prepared, session, { exercise, start })
-    const outcome = session.finish(tables(), { ...options, executeQuery: querySql })
-    return {
-      outcome: querySql ? this.checks.locateFailures(session, outcome, changes, exercise) : outcome,
-      tables: shown,
-    }
+    const queries = listSqlCheckQueries(session, exercise)
+    const executeQuery = await this.#prepareSqlChecks(prepared, session, queries, start)
+    const outcome = session.finish(tables(), { ...options, executeQuery })
+    const unlocated = listUnlocatedFailures(session, outcome, exercise)
+    if (changes.length === 0 || unlocated.size === 0) return { outcome, tables: shown }
+    if (!new Set(unlocated.values()).isSubsetOf(new Set(queries)))
+      await this.#prepareSqlChecks(prepared, session, [...unlocated.values()], start)
+    return { outcome: this.checks.locateFailures(outcome, unlocated, changes), tables: shown }
   }
 
   /**
@@ -251,17 +255,20 @@ export class SimulationRunner {
   ): Promise<FinishedRunOutcome> {
     // Opening each service's tables removes its session settings, such as DateStyle, from the
     // connection. That must happen before rows are copied for SQL checks, as it does in `finish`.
-    if (findSqlCheckIdentifiers(session, exercise).size > 0) Object.values(tables())
-    const querySql = await this.#prepareSqlChecks(prepared, session, { exercise })
+    const queries = listSqlCheckQueries(session, exercise)
+    if (queries.length > 0) Object.values(tables())
+    const querySql = await this.#prepareSqlChecks(prepared, session, queries)
     return session.finish(tables(), { exercise, reads, executeQuery: querySql })
   }
 
-  #prepareSqlChecks({ databases }: PreparedRun, session: RunSession, options: SqlCheckOptions) {
-    const tables = this.pool.copyFinalTables(
-      databases,
-      findSqlCheckIdentifiers(session, options.exercise),
-    )
-    return this.checks.prepare(session, tables, options)
+  #prepareSqlChecks(
+    { databases }: PreparedRun,
+    session: RunSession,
+    queries: readonly string[],
+    start?: StartDatabase,
+  ) {
+    const tables = this.pool.copyFinalTables(databases, findSqlCheckIdentifiers(session, queries))
+    return this.checks.prepare(session, queries, tables, start)
   }
 
   #catchLabErrors<T extends object>(parts: RunInputs, create: () => T): T | RunProblem {

@@ -106,7 +106,8 @@ export class SqlCheckDatabase {
 
   /** Returns null unless the commit is known. It uses the run that was loaded last. */
   findBreakingCommit(sql: string, changes: readonly TableRowChange[]): number | null {
-    if (!this.isReusable) return null
+    // A query of a service's own database can need more than the copies of its tables.
+    if (!this.isReusable || this.#runQuery(sql).rows.length === 0) return null
     return findBreakingCommit(this.#database.port, sql, this.#tables, changes)
   }
 

@@ -13,20 +13,37 @@ import type { EmbeddedDatabase } from '../postgres/embedded/database.ts'
 import { SqlCheckDatabase } from './database-for-checks.ts'
 import { findSqlIdentifiers } from './trace-database.ts'
 
-const listQueries = (session: RunSession, exercise?: string): string[] =>
+export const listSqlCheckQueries = (session: RunSession, exercise?: string): string[] =>
   session.sim.problem === null
     ? session.listApplicableChecks(exercise).flatMap(({ sql }) => sql ?? [])
     : []
 
 /**
- * Returns the identifiers that a run's SQL checks may reference. The set is empty if there are no
- * SQL checks.
+ * A check of the final tables cannot say when they went wrong. For each such check that has failed,
+ * this returns the query that can, by the name of the check.
  */
+export function listUnlocatedFailures(
+  session: RunSession,
+  { checks, truncated }: FinishedRunOutcome,
+  exercise?: string,
+): Map<string, string> {
+  const declared = truncated ? [] : session.listApplicableChecks(exercise)
+  const entries = declared.flatMap(({ name, kind, sql }): [string, string][] => {
+    const { witness } = checks.find((it) => it.name === name && isCheckViolated(it)) ?? {}
+    const query = sql ?? witness?.query
+    const isAtEnd = kind === 'always' && witness?.event === session.sim.recorder.count
+    if (query === undefined || !isAtEnd || (sql && queryReadsTraceTables(sql))) return []
+    return [[name, query]]
+  })
+  return new Map(entries)
+}
+
+/** Returns the identifiers that these queries may reference. */
 export function findSqlCheckIdentifiers(
   session: RunSession,
-  exercise?: string,
+  queries: readonly string[],
 ): ReadonlySet<string> {
-  const identifiers = findSqlIdentifiers(listQueries(session, exercise).join('\n'))
+  const identifiers = findSqlIdentifiers(queries.join('\n'))
   const renamed = [...(session.changes?.names ?? [])].filter(({ name }) => identifiers.has(name))
   return new Set([...identifiers, ...renamed.flatMap(({ newName }) => newName ?? [])])
 }
@@ -47,14 +64,7 @@ function restoreNames(
 }
 
 /** Returns an empty database. */
-type StartDatabase = () => Promise<EmbeddedDatabase>
-
-export interface SqlCheckOptions {
-  /** The ID of an exercise whose check is also evaluated. */
-  readonly exercise?: string | undefined
-  /** Overrides how a database is obtained if one is needed. */
-  readonly start?: StartDatabase
-}
+export type StartDatabase = () => Promise<EmbeddedDatabase>
 
 /**
  * Manages the database for SQL checks. It starts with the first run that has such a check, so other
@@ -75,19 +85,19 @@ export class SqlCheckRunner {
   }
 
   /**
-   * Returns a function that queries a finished run, or undefined if it has no SQL checks. `copies`
+   * Returns a function that queries a finished run, or undefined without queries. `copies`
    * are the final service tables named by {@link findSqlCheckIdentifiers}.
    */
   async prepare(
     session: RunSession,
+    queries: readonly string[],
     copies: readonly CopiedTable[],
-    { exercise, start = this.#start }: SqlCheckOptions,
+    start = this.#start,
   ): Promise<CheckQueryExecutor | undefined> {
-    const queries = listQueries(session, exercise)
     if (queries.length === 0) return undefined
     if (this.#database?.isReusable === false) this.close()
     this.#database ??= new SqlCheckDatabase(await start())
-    const identifiers = findSqlCheckIdentifiers(session, exercise)
+    const identifiers = findSqlCheckIdentifiers(session, queries)
     const names = [...(session.changes?.names ?? [])]
     const tables = copies.map((copy) => restoreNames(copy, names, identifiers))
     const readsMetrics = identifiers.has('metrics')
@@ -98,29 +108,17 @@ export class SqlCheckRunner {
   }
 
   /**
-   * A check of the final tables cannot say when they went wrong, so its witness gets the commit
-   * after which they stay wrong. It must follow {@link prepare} and the evaluation.
+   * Gives each witness the commit after which its query always has a row. {@link prepare} must have
+   * loaded the tables of those queries.
    */
   locateFailures(
-    session: RunSession,
     outcome: FinishedRunOutcome,
+    queries: ReadonlyMap<string, string>,
     changes: readonly TableRowChange[],
-    exercise?: string,
   ): FinishedRunOutcome {
-    const declared = session.listApplicableChecks(exercise)
     const checks = outcome.checks.map((result) => {
-      const sql = declared.find(({ name }) => name === result.name)?.sql
-      const isFinal =
-        isCheckViolated(result) && result.witness?.event === session.sim.recorder.count
-      if (
-        sql === undefined ||
-        !isFinal ||
-        result.kind !== 'always' ||
-        outcome.truncated ||
-        queryReadsTraceTables(sql)
-      )
-        return result
-      const event = this.#database?.findBreakingCommit(sql, changes)
+      const query = queries.get(result.name)
+      const event = query && this.#database?.findBreakingCommit(query, changes)
       return event ? { ...result, witness: { ...result.witness!, event } } : result
     })
     return { ...outcome, checks }

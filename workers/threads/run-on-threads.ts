@@ -24,7 +24,7 @@ import {
   reportRunPhase,
   serializeStores,
 } from '../simulation/single-run.ts'
-import { findSqlCheckIdentifiers } from '../sql/sql-check-runner.ts'
+import { findSqlCheckIdentifiers, listSqlCheckQueries } from '../sql/sql-check-runner.ts'
 import { MultithreadedRunLoop } from './run-loop.ts'
 import { allocateRunClockOrigin, createRunWallClock, startRunClock } from './shared-wall-clock.ts'
 import { ThreadManager } from './thread-manager.ts'
@@ -129,13 +129,14 @@ async function runParts(
   reportRunPhase(post, run, 'checking', { sim: coordinator })
   coordinator.close()
   await threadManager.endInstances()
-  const names = findSqlCheckIdentifiers(session, spec.exercise)
+  const queries = listSqlCheckQueries(session, spec.exercise)
+  const names = findSqlCheckIdentifiers(session, queries)
   const timeoutMs = tableTimeoutsMs[coordinator.problem === null ? 'usually' : 'afterProblem']
   const { tables, displayTables, tableDefinitions, changes, warnings, copied } =
     await threadManager.results(timeoutMs, names)
   await threadManager.close()
   trace.finalize()
-  const executeQuery = await host.checks.prepare(session, copied, { exercise: spec.exercise })
+  const executeQuery = await host.checks.prepare(session, queries, copied)
   const { exercise } = spec
   const guard = new VerdictGuard(host, { spec, definition: session.definition, exercise })
   const judging = { exercise, executeQuery, reads: guard.request }

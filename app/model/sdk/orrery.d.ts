@@ -1621,6 +1621,11 @@ export interface Witness extends WitnessEvidence {
   faults?: readonly number[]
   /** Continues the history to the end of the run. `eventually` and `missing` imply it. */
   isFinal?: boolean
+  /**
+   * A query of the final tables that returns a row for as long as the violation lasts. Without an
+   * `event`, the witness then gets the commit after which the query always has a row.
+   */
+  query?: string
 }
 /** A key or a value that a witness names. Null and undefined are ignored. */
 export type WitnessTerm = string | number | null | undefined

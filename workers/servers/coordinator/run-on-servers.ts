@@ -17,7 +17,7 @@ import {
   createSharedTraceRecording,
   reportRunPhase,
 } from '../../simulation/single-run.ts'
-import { findSqlCheckIdentifiers } from '../../sql/sql-check-runner.ts'
+import { findSqlCheckIdentifiers, listSqlCheckQueries } from '../../sql/sql-check-runner.ts'
 import { findNodeProgram } from '../interprocess/find-programs.ts'
 import type { FinalTables } from '../interprocess/infrastructure-messages.ts'
 import { usesAmqplib, usesBroker } from '../interprocess/process-messages.ts'
@@ -124,7 +124,8 @@ async function execute(
     const initialTables = await driver.prepare(created, request, migrations)
     if (isRunProblem(initialTables)) return initialTables
     await driver.drive()
-    const copiedNames = [...findSqlCheckIdentifiers(created.session, spec.exercise)]
+    const queries = listSqlCheckQueries(created.session, spec.exercise)
+    const copiedNames = [...findSqlCheckIdentifiers(created.session, queries)]
     const finalTables = await driver.readFinalTables(copiedNames)
     return { serversRun: created, initialTables, finalTables }
   }
@@ -150,7 +151,11 @@ async function evaluate(
   const { tables, displayTables } = finalTables
   coordinator.rows.trace.finalize()
   const copied = finalTables.copied.map((table) => ({ ...table, rows: Buffer.from(table.rows) }))
-  const executeQuery = await runner.checks.prepare(session, copied, { exercise })
+  const executeQuery = await runner.checks.prepare(
+    session,
+    listSqlCheckQueries(session, exercise),
+    copied,
+  )
   const guard = new VerdictGuard(runner, { spec, definition: session.definition, exercise })
   const judging = { exercise, executeQuery, reads: guard.request }
   const outcome = await guard.guardChecks(session.finish(tables, judging))

@@ -163,6 +163,7 @@ function copyWitness(witness: Witness, lastEvent: number): CheckResult['witness'
     ...(related.length > 0 && { related }),
     ...(witness.faults && { faults: copyEvents(witness.faults, lastEvent) }),
     ...(witness.isFinal && { isFinal: true }),
+    ...(witness.query && { query: String(witness.query) }),
     ...(counted.length > 0 && { counted }),
     ...(Number.isFinite(value) && { value: value! }),
     ...(Number.isFinite(limit) && { limit: limit! }),

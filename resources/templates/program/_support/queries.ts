@@ -23,6 +23,7 @@ function findViolations(run: Run, service: string, query: string): Witness[] {
   return readRows(run, service, query).map((row) => ({
     subject: row[0] ?? '',
     because: `its query returned the row (${row.map(String).join(', ')})`,
+    query,
   }))
 }
 
