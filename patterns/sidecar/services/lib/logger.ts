@@ -2,8 +2,6 @@ import { db, log, metric, state } from 'orrery'
 
 // This table represents an append-only file on the pod's shared volume, and `position`
 // represents the file offset. Other containers can read it but cannot change it.
-// Lines become visible in order, as in a file, because each insert here commits before the next
-// begins. If inserts run in parallel, a lower position can commit after a higher one.
 await db.migrate(`
   create table log_lines (
     position bigint generated always as identity primary key,
@@ -13,8 +11,19 @@ await db.migrate(`
   grant usage on schema checkout to public;
   grant select on log_lines to public`)
 
-/** Appends a line to the log. If the volume fails, the line is dropped and the caller continues. */
-export async function writeLog(message: string): Promise<void> {
+let lastWrite = Promise.resolve()
+
+/**
+ * Appends a line to the log. As in a file, each write waits for the previous one. If inserts ran in
+ * parallel, a lower position could commit after the shipper has read a higher one.
+ */
+export function writeLog(message: string): Promise<void> {
+  lastWrite = lastWrite.then(() => appendLine(message))
+  return lastWrite
+}
+
+/** If the volume fails, the line is dropped and the caller continues. */
+async function appendLine(message: string): Promise<void> {
   try {
     const { rows } = await db.query<{ position: number }>(
       'insert into log_lines (written_ms, message) values ($1, $2) returning position',
