@@ -63,7 +63,7 @@ export function createNoteVerifier(
   const execute = createCachedLessonRunner(supervisor, lab, true)
   const complete = new Map<object, SteppedRun>()
   const runner: PanesRunner = {
-    listReasonsNotDone: (...given) => listReasonsNotDone(...given, description, runner),
+    listReasonsNotDone: (...given) => listReasonsNotDone(...given, description, lab.files, runner),
     run: execute,
     async record(run, row) {
       const done = await execute(run)

@@ -17,6 +17,7 @@ import type {
 import type { ProbeRequest } from '../simulation/judging/races/race-probe.ts'
 import type { RecordedRun } from '../simulation/supervisor/run-store.ts'
 import type { ExerciseCase, RunSettings } from './exercise-cases.ts'
+import { listNewLines } from './list-new-lines.ts'
 import type { Plan } from './plan.ts'
 import { planRun } from './plan.ts'
 
@@ -134,12 +135,4 @@ export class ExerciseRuns {
     this.events += result?.outcome.events ?? 0
     return { result, error: report.error }
   }
-}
-
-/** Returns `file:line` for each line whose text is not in the starting code. */
-function listNewLines(code: LabFileMap, start: LabFileMap): string[] {
-  return Object.entries(code).flatMap(([file, text]) => {
-    const known = new Set(start[file]?.split('\n').map((line) => line.trim()))
-    return text.split('\n').flatMap((line, i) => (known.has(line.trim()) ? [] : `${file}:${i + 1}`))
-  })
 }

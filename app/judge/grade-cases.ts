@@ -6,11 +6,11 @@ import type {
 } from '../model/protocol/exercise-types.ts'
 import type { RaceCandidate } from '../model/protocol/race-types.ts'
 import type { CheckResult } from '../model/protocol/run-types.ts'
+import { isInvariant } from '../model/protocol/system-description.ts'
 import type { Fault } from '../model/sdk/orrery.d.ts'
 import type { DefaultFault } from '../simulation/judging/exercise/draw-default-faults.ts'
 import {
   findExerciseFailure,
-  isInvariant,
   isSuspended,
   listDefaultTrialFailures,
 } from '../simulation/judging/exercise/find-grading-failure.ts'

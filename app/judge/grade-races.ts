@@ -4,7 +4,8 @@ import type { FailedExerciseRun } from '../model/protocol/exercise-types.ts'
 import type { RaceCandidate, RaceTestSummary } from '../model/protocol/race-types.ts'
 import type { CheckResult } from '../model/protocol/run-types.ts'
 import { isCheckViolated } from '../model/protocol/run-types.ts'
-import { isInvariant, isSuspended } from '../simulation/judging/exercise/find-grading-failure.ts'
+import { isInvariant } from '../model/protocol/system-description.ts'
+import { isSuspended } from '../simulation/judging/exercise/find-grading-failure.ts'
 import {
   planDeclaredRaces,
   raceTrialName,

@@ -7,31 +7,26 @@
  * least 80% as much as with the suggested code, or reach zero if that code does. The total
  * that `limit` names must be at most 50% higher than with the suggested code, and the one that
  * `exact` names must be the same. In each further run, the code must also pass the checks that the
- * suggested code passes there. In the lab's other scenarios, it must cause no new failure.
+ * suggested code passes there. In the lab's other scenarios, it must cause no new failure. Finally,
+ * a short search must find no race that the suggested code lacks.
  */
 
 import type { ChartDefinition } from '../analysis/charts/chart-definition.ts'
-import type { ChartRun } from '../analysis/charts/chart-types.ts'
 import { measureQuantity, nameTotal, type Quantity } from '../analysis/compare/measure-quantity.ts'
-import { findNewException } from '../analysis/compare/new-exception.ts'
+import { findNewException, isProgrammingError } from '../analysis/compare/new-exception.ts'
 import { type ChangedTotal, listTotals, nameChange } from '../analysis/compare/outcome-changes.ts'
 import type { FurtherRun, NoteSuggestion } from '../content/course/note-panes.ts'
 import { containsName } from '../model/lab/name-uses.ts'
 import type { ReplacedName } from '../model/lab/replaced-names.ts'
-import { type CheckResult, isCheckViolated, type RunResult } from '../model/protocol/run-types.ts'
+import type { RaceSearchSummary } from '../model/protocol/race-types.ts'
+import { type CheckResult, isCheckViolated } from '../model/protocol/run-types.ts'
+import type { Fault } from '../model/sdk/orrery.d.ts'
 import { tolerateFailures } from '../simulation/judging/exercise/failed-requests.ts'
-import type { Plan } from './plan.ts'
+import type { ExperimentPlan, ExperimentRun, ExperimentRuns, JudgedRun } from './experiment-runs.ts'
 import { mapSteps, planInOrder, planRun } from './plan.ts'
 import { listBrokenRules, toFailedCheck } from './rules.ts'
-
-export type JudgedRun = ChartRun & { readonly result: RunResult }
-
-interface ExperimentRuns {
-  /** The note's own code. */
-  readonly original: JudgedRun
-  readonly suggested: JudgedRun
-  readonly attempt: JudgedRun
-}
+import type { ExperimentSystem } from './search-experiment-races.ts'
+import { planExperimentSearch } from './search-experiment-races.ts'
 
 /** A reason why an attempt is not done. `value` is absent if the attempt did not record it. */
 export type Shortfall =
@@ -48,12 +43,13 @@ type Goal = Pick<NoteSuggestion, 'expected' | 'quantity' | 'isCost' | 'limit' | 
 const minShareOfChange = 0.8
 const chartLabelKeys = ['id', 'title', 'label', 'unit', 'about']
 const maxLimitedGrowth = 1.5
-const programmingErrorPattern =
-  /is not (defined|a function|iterable)|Cannot (read|access|destructure)/
+
+const breaksCheck = (expected: readonly string[]): boolean =>
+  expected.some((name) => name.endsWith(' fails'))
 
 /** Returns false if an experiment breaks something or only shows a cost. */
 export const isRepair = (expected: readonly string[]): boolean =>
-  !expected.some((name) => name.endsWith(' fails')) &&
+  !breaksCheck(expected) &&
   expected.some((name) => / (passes|(failed|timeouts|p50|p99) falls)$/.test(name))
 
 /** Code that fails can look fast or cheap, because it does not do its work. */
@@ -97,7 +93,7 @@ function listCheckShortfalls(
 function listErrors({ suggested, attempt }: Omit<ExperimentRuns, 'original'>): Shortfall[] {
   const [uncaught] = suggested.result.uncaught.length === 0 ? attempt.result.uncaught : []
   const caught = findNewException(suggested.trace, attempt.trace, undefined, [])
-  const isMistake = caught && programmingErrorPattern.test(caught.message)
+  const isMistake = caught && isProgrammingError(caught.message)
   const error = uncaught ?? (isMistake ? caught : undefined)
   if (error) return [{ kind: 'error', message: error.message }]
   const broken = listBrokenRules('experiment', attempt.result, suggested.result)
@@ -154,19 +150,15 @@ function listChartNames(value: unknown): string[] {
   )
 }
 
-/** Some code in the note's own run, or in a further one. */
-export interface ExperimentRun {
-  readonly code: keyof ExperimentRuns
-  readonly further?: FurtherRun
-}
-
-type ExperimentPlan<Outcome> = Plan<ExperimentRun, JudgedRun, Outcome>
-
 export interface Judgment {
   /** Empty if the attempt is done. */
   readonly shortfalls: readonly Shortfall[]
   /** The further run that has the shortfalls. Absent if they are those of the note's own run. */
   readonly failedIn?: FurtherRun
+  /** Present if the shortfall is a race, which these faults cause in the note's own run. */
+  readonly holds?: readonly Fault[]
+  /** Present if the search for races has tried an order. */
+  readonly raceSearch?: RaceSearchSummary
   /** The note's own run with each code. */
   readonly runs: ExperimentRuns
   readonly runCount: number
@@ -203,6 +195,7 @@ function* judgeFurtherRun(further: FurtherRun, isDeclared: boolean): ExperimentP
 export function* planExperiment(
   goal: Goal & Pick<NoteSuggestion, 'furtherRuns'> & { readonly otherScenarios: readonly string[] },
   charts: readonly ChartDefinition[],
+  system: ExperimentSystem,
 ): ExperimentPlan<Judgment> {
   const others = goal.otherScenarios.map((scenario) => ({ scenario, faults: [] }))
   const furtherRuns = [...goal.furtherRuns, ...others]
@@ -220,11 +213,20 @@ export function* planExperiment(
   }
   const plans = furtherRuns.map((run) => judgeFurtherRun(run, goal.furtherRuns.includes(run)))
   const judged = planInOrder([judgeOwnRun(), ...plans], (found) => found.length > 0)
-  const outcomes = yield* mapSteps(judged, (step) => {
-    runCount++
-    return { ...step, held }
-  })
+  const withProgress = <Outcome>(plan: ExperimentPlan<Outcome>) =>
+    mapSteps(plan, (step) => {
+      runCount++
+      return { ...step, held }
+    })
+  const outcomes = yield* withProgress(judged)
   const shortfalls = outcomes.at(-1)!
-  const failedIn = shortfalls.length > 0 ? furtherRuns[outcomes.length - 2] : undefined
-  return { shortfalls, ...(failedIn && { failedIn }), runs, runCount }
+  if (shortfalls.length > 0) {
+    const failedIn = furtherRuns[outcomes.length - 2]
+    return { shortfalls, ...(failedIn && { failedIn }), runs, runCount }
+  }
+  if (breaksCheck(goal.expected)) return { shortfalls, runs, runCount }
+  const { race, summary } = yield* withProgress(planExperimentSearch(system, runs, outcomes.length))
+  if (race === null)
+    return { shortfalls, ...(summary.orders > 0 && { raceSearch: summary }), runs, runCount }
+  return { shortfalls: [{ kind: 'check', check: race.check }], holds: race.holds, runs, runCount }
 }

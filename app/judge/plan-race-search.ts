@@ -31,9 +31,13 @@ import { listRaceFailures } from '../simulation/judging/sweep/race-candidates.ts
 import type { Plan } from './plan.ts'
 import { planInOrder } from './plan.ts'
 
-/** A large run counts as several. */
-const runBudget = 60
-const minInterruptions = 8
+export interface SearchBudget {
+  /** A large run counts as several. */
+  readonly runs: number
+  readonly minInterruptions: number
+}
+
+const fullBudget: SearchBudget = { runs: 60, minInterruptions: 8 }
 const marginUs = 1_000
 const timeoutMarginUs = 10_000
 
@@ -44,8 +48,8 @@ export interface SearchBaseline {
 }
 
 export interface ProbedRun {
-  /** The results of the invariants that count. Null if the run was aborted. */
-  readonly invariants: readonly CheckResult[] | null
+  /** The results of the checks that count. Null if the run was aborted. */
+  readonly checks: readonly CheckResult[] | null
   readonly probe: Probe
 }
 
@@ -83,19 +87,24 @@ interface Attempt {
   readonly apart: Candidate | null
 }
 
-/** Keeps the results of the invariants for which `counts` is true. */
+/** Keeps the results of the counted checks for which `counts` is true. */
 export function toProbedRun(
-  { outcome, invariants, probe }: TrialResult,
+  { outcome, countedChecks, probe }: TrialResult,
   counts: (check: CheckResult) => boolean = () => true,
 ): ProbedRun {
-  const results = outcome.checks.filter((check) => invariants.includes(check.name) && counts(check))
-  return { invariants: getRunAbortProblem(outcome) ? null : results, probe: probe! }
+  const results = outcome.checks.filter(
+    (check) => countedChecks.includes(check.name) && counts(check),
+  )
+  return { checks: getRunAbortProblem(outcome) ? null : results, probe: probe! }
 }
 
 type Hold = FaultOfKind<'hold'>
 
 /** Takes the best interruption of every kind, then the second best, and so on. */
-function selectCandidates(baselines: readonly SearchBaseline[]): {
+function selectCandidates(
+  baselines: readonly SearchBaseline[],
+  budget: SearchBudget,
+): {
   all: Candidate[]
   kinds: number
 } {
@@ -120,7 +129,7 @@ function selectCandidates(baselines: readonly SearchBaseline[]): {
   const preparedPairs = new Set<string>()
   let runs = 0
   for (const candidate of sortByPriority(ranked)) {
-    if (runs >= runBudget && all.length >= minInterruptions) break
+    if (runs >= budget.runs && all.length >= budget.minInterruptions) break
     const { baseline, shift, held, running } = candidate
     const pair = JSON.stringify([baselines.indexOf(baseline), shift, held, running])
     runs += baseline.probe.size * (preparedPairs.has(pair) ? 1 : 2)
@@ -165,13 +174,15 @@ function findNewTimeoutUs({ adjacent, held, at, forUs }: Attempt, { probe }: Pro
 
 export class RaceSearch<Run, Result> {
   readonly #probe: Prober<Run, Result>
+  readonly #budget: SearchBudget
   readonly #triedKinds = new Set<string>()
   #maxHoldUs = 0
   #kinds = 0
   #orders = 0
 
-  constructor(probe: Prober<Run, Result>) {
+  constructor(probe: Prober<Run, Result>, budget = fullBudget) {
     this.#probe = probe
+    this.#budget = budget
   }
 
   get summary(): RaceSearchSummary {
@@ -183,7 +194,7 @@ export class RaceSearch<Run, Result> {
     baselines: readonly SearchBaseline[],
     counts: (race: FoundRace) => Plan<Run, Result, boolean> | null = () => null,
   ): Plan<Run, Result, FoundRace | null> {
-    const { all, kinds } = selectCandidates(baselines)
+    const { all, kinds } = selectCandidates(baselines, this.#budget)
     this.#kinds = kinds
     this.#maxHoldUs = baselines[0]?.probe.maxHoldUs ?? 0
     const judge = function* (plan: Plan<Run, Result, FoundRace | null>) {
@@ -208,7 +219,7 @@ export class RaceSearch<Run, Result> {
     const running = findActivity(activities, candidate.running)
     // A loop is interrupted in its last iteration.
     const at = held?.steps.findLast(({ site }) => site === point.site)
-    if (!held || !running || !at || held === running || adjacent.invariants === null) return null
+    if (!held || !running || !at || held === running || adjacent.checks === null) return null
     if (point.step === 'message' && at.kind === 'call' && at.replyRow === 0) return null
     const holdFromUs = point.step === 'row' ? at.sentUs : at.executedUs
     const open = point.step === 'commit' ? at.writes : at.uncommitted
@@ -330,9 +341,9 @@ export class RaceSearch<Run, Result> {
     order: ProbedRun,
   ): Plan<Run, Result, FoundRace | null> {
     const { baseline, settings, adjacent, held, forUs, options } = attempt
-    if (order.invariants === null) return null
+    if (order.checks === null) return null
     this.#orders++
-    let failures = listRaceFailures(order.invariants, adjacent.invariants!)
+    let failures = listRaceFailures(order.checks, adjacent.checks!)
     if (Number.isFinite(findNewTimeoutUs(attempt, order))) return null
     const last = held.steps.at(-1)!
     const late =
@@ -383,7 +394,7 @@ export class RaceSearch<Run, Result> {
   }
 
   *#listHeldChecks(settings: RaceRunSettings): Plan<Run, Result, string[]> {
-    const { invariants } = yield* this.#probe(settings, {})
-    return (invariants ?? []).filter((check) => !isCheckViolated(check)).map(({ name }) => name)
+    const { checks } = yield* this.#probe(settings, {})
+    return (checks ?? []).filter((check) => !isCheckViolated(check)).map(({ name }) => name)
   }
 }

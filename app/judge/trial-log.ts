@@ -3,8 +3,8 @@
 import { getCheckId } from '../model/lab/check-ids.ts'
 import type { GradedTrial } from '../model/protocol/exercise-types.ts'
 import type { CheckResult } from '../model/protocol/run-types.ts'
+import { isInvariant } from '../model/protocol/system-description.ts'
 import { failedRequestsCheck } from '../simulation/judging/exercise/failed-requests.ts'
-import { isInvariant } from '../simulation/judging/exercise/find-grading-failure.ts'
 import type { PlainCheck, PlainExercise } from '../simulation/judging/exercise/plain-exercise.ts'
 import { limitsFailedRequests } from '../simulation/judging/exercise/plan-grading-runs.ts'
 

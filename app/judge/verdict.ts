@@ -103,9 +103,11 @@ export function deriveExperimentVerdict(result: {
   readonly isDone: boolean
   readonly isWithheld: boolean
   readonly runCount: number
+  readonly raceSearch?: RaceSearchSummary | undefined
 }): Verdict {
-  const { isDone, isWithheld, runCount } = result
-  return conclude(isDone ? 'passed' : isWithheld ? 'inconclusive' : 'failed', runCount)
+  const { isDone, isWithheld, runCount, raceSearch } = result
+  if (isDone) return { ...conclude('passed', runCount), raceSearch }
+  return conclude(isWithheld ? 'inconclusive' : 'failed', runCount)
 }
 
 const stageStates = { passed: 'met', failed: 'failed', 'not-evaluated': 'untested' } as const

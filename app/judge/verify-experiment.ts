@@ -9,9 +9,11 @@ import { toChartRun, unwrap } from '../content/course/verify-panes.ts'
 import type { ResolvedRunReference } from '../content/lesson/resolve-run-reference.ts'
 import { resolveRunReference } from '../content/lesson/resolve-run-reference.ts'
 import type { LabFileMap } from '../model/lab/lab-files.ts'
+import { resolveVariantFiles } from '../model/lab/lab-files.ts'
 import type { LabDescription } from '../model/protocol/lab-description.ts'
 import { executePlan } from './execute-plan.ts'
-import type { ExperimentRun, Shortfall } from './plan-experiment.ts'
+import type { ExperimentRun } from './experiment-runs.ts'
+import type { Shortfall } from './plan-experiment.ts'
 import { planExperiment } from './plan-experiment.ts'
 
 function describeShortfall(shortfall: Shortfall): string {
@@ -29,21 +31,31 @@ export async function listReasonsNotDone(
   { panes, charts, code: suggested }: LocatedPanes,
   run: ResolvedRunReference,
   lab: LabDescription,
+  files: LabFileMap,
   runner: Pick<PanesRunner, 'run'>,
 ): Promise<string[]> {
   const codes = { original: {}, suggested, attempt }
-  const execute = async ({ code: name, further }: ExperimentRun) => {
+  const execute = async ({ code: name, further, holds }: ExperimentRun) => {
     // Without the empty field, the original run is the one that the runner has cached.
     const code = Object.keys(codes[name]).length > 0 ? { code: codes[name] } : {}
-    if (further === undefined) return toChartRun(await runner.run({ ...run, ...code }))
+    if (further === undefined)
+      return toChartRun(await runner.run({ ...run, ...code, ...(holds && { faults: holds }) }))
     const reference = { scenario: further.scenario, variant: run.variant, knobs: {} }
     const other = unwrap(resolveRunReference(reference, lab))
     return toChartRun(await runner.run({ ...other, ...code, faults: further.faults }))
   }
   const otherScenarios = listOtherScenarios(lab, run.scenario, suggested, attempt)
-  const plan = planExperiment({ ...panes.edit!, otherScenarios }, charts)
+  const original = resolveVariantFiles(files, run.variant)!
+  const plan = planExperiment({ ...panes.edit!, otherScenarios }, charts, {
+    lab,
+    files: {
+      original,
+      suggested: { ...original, ...suggested },
+      attempt: { ...original, ...attempt },
+    },
+  })
   const start = (planned: ExperimentRun) => ({ done: execute(planned), stop() {} })
-  const { shortfalls, failedIn } = await executePlan(plan, { start }).done
-  const place = failedIn ? ` in ${failedIn.scenario}` : ''
+  const { shortfalls, failedIn, holds } = await executePlan(plan, { start }).done
+  const place = failedIn ? ` in ${failedIn.scenario}` : holds ? ' in a race' : ''
   return shortfalls.map((shortfall) => describeShortfall(shortfall) + place)
 }

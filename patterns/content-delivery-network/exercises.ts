@@ -793,6 +793,8 @@ export default [
     trials: [
       { name: 'outage', faults: [crash('origin').at(1_000)], seeds: 1 },
       { name: 'outage', faults: [pause('origin').from(1_000).until(1_900)], seeds: 1 },
+      // The logo expires shortly before its second replacement.
+      { scenario: 'new-logo', knobs: { ttlMs: 2_000 }, seeds: 1 },
     ],
     skip: {
       scenarios: {

@@ -3,8 +3,10 @@
 import { afterAll, expect, test } from 'vitest'
 import { toStoryWitness } from '../../app/analysis/story/story-input.ts'
 import { tellStory } from '../../app/analysis/story/tell-story.ts'
+import { createCachedLessonRunner } from '../../app/content/lesson/run-cache.ts'
 import { readTrace } from '../../app/design/challenge/design-run.ts'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
+import { listReasonsNotDone } from '../../app/judge/verify-experiment.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { countRaceColumns, showsLostUpdate } from '../../app/model/protocol/story-types.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
@@ -63,6 +65,12 @@ test.each<[string, string, TicketOptions?]>([
   ],
   ['a lease that expires', withLease],
   ['two batches in opposite orders', sellAll(`\${n % 2 ? 'asc' : 'desc'}`), inDatabase],
+  [
+    'a request that fails with a duplicate key',
+    `const { rows } = await db.query('select max(id) + 1 as id from seats')
+    await db.query('insert into seats values ($1, 0)', [rows[0].id])`,
+    { ...inDatabase, role: 'performance' },
+  ],
 ])('finds %s, and the failure replays', async (_, body, options) => {
   const base = createTicketSpec(body, options)
   const { first, violations } = await sweep(base)
@@ -82,8 +90,24 @@ test.each<[string, string, TicketOptions?]>([
   ['two batches in the same order', sellAll('asc'), inDatabase],
   ['a limit on latency', `${readThenWrite}\nreturn ticket`, { check: isFast }],
   [
+    'a refusal while another request is in progress',
+    `if (sold++ > 0) throw new Error('The booth is busy.')
+    await call('roll', 'read')
+    await call('roll', 'advance')
+    sold = 0`,
+    { check: noErrors, role: 'performance' },
+  ],
+  [
     'a short timeout',
     `await call('roll', 'read', null, { timeoutMs: 6 })\nreturn call('roll', 'advance')`,
+    { check: noErrors },
+  ],
+  [
+    'a timeout that the code measures itself',
+    `await call('roll', 'read')
+    const timeout = sleep(20).then(() => Promise.reject(new Error('Too slow.')))
+    await Promise.race([call('roll', 'write', 0), timeout])
+    return call('roll', 'advance')`,
     { check: noErrors },
   ],
 ])('accepts %s', async (_, body, options) => {
@@ -92,15 +116,18 @@ test.each<[string, string, TicketOptions?]>([
   expect(races!.search!.orders).toBeGreaterThan(0)
 })
 
-test('the history of a SQL check shows the commit that broke it', async () => {
+const sumQuery = 'select sum(sales) from seats having sum(sales) <> 0'
+
+test.each([
+  "sql`select 'The sum is ' || sum(sales) as because from booth.seats having sum(sales) <> 0`",
+  `(run) => run.query('booth', '${sumQuery}').map(({ sum }) => ({ because: 'The sum is wrong.', subject: sum, query: '${sumQuery}' }))`,
+])('the history shows the commit that broke the check %#', async (check) => {
   const body = `await db.transaction(async (tx) => {
     const { rows } = await tx.query('select sales from seats where id = 1')
     if (n === 1) await sleep(400)
     await tx.query('update seats set sales = $1 where id = 1', [rows[0].sales + 1])
     await tx.query('update seats set sales = sales - 1 where id = 2')
   })`
-  const check =
-    "sql`select 'The sum is ' || sum(sales) as because from booth.seats having sum(sales) <> 0`"
   const { story } = await tell(createTicketSpec(body, { schema: seats, check }))
   const requests = story.rows.filter(({ kind }) => kind === 'request')
   expect(requests.map(({ detail }) => detail)).toEqual(['n: 1', 'n: 2'])
@@ -121,4 +148,20 @@ test('an exercise rejects a race, and says what it tried', async () => {
   const { failed } = await grade(`${readThenWrite}\nreturn ticket`)
   expect(failed).toMatchObject({ because: 'A ticket was sold twice.' })
   expect(failed!.faults.at(-1)).toMatchObject({ kind: 'hold' })
+})
+
+test('in an experiment, only a race that the suggested code lacks counts', async () => {
+  const { lab, ...run } = createTicketSpec('return 0')
+  const description = (await supervisor.describe(lab)).lab!
+  const runner = { run: createCachedLessonRunner(supervisor, lab, true, true) }
+  const judge = (suggested: string, attempt: string) => {
+    const edit = { expected: ['sales-are-correct passes'], furtherRuns: [] }
+    const located = { panes: { edit }, charts: [], code: { 'booth.ts': createBooth(suggested) } }
+    const code = { 'booth.ts': createBooth(attempt) }
+    return listReasonsNotDone(code, located as never, run, description, lab.files, runner)
+  }
+  const racy = `${readThenWrite}\nreturn ticket`
+  expect(await judge(sellAtomically, racy)).toEqual(['sales-are-correct fails in a race'])
+  expect(await judge(sellAtomically, `return call('roll', 'advance')`)).toEqual([])
+  expect(await judge(racy, `await sleep(1)\n${racy}`)).toEqual([])
 })

@@ -57,7 +57,9 @@ test.each(experiments)('$address accepts only the correct answers', async ({ add
       const answer = suggested.replace(find, put)
       expect.soft(answer, `"${title}" no longer matches ${file}`).not.toBe(suggested)
       const code = { ...located.code, [file]: answer }
-      const reasons = await listReasonsNotDone(code, located, run, description, { run: runner })
+      const reasons = await listReasonsNotDone(code, located, run, description, lab.files, {
+        run: runner,
+      })
       expect.soft(reasons.length === 0, `${title}: ${reasons.join('; ')}`).toBe(isCorrect)
     }
   })
@@ -84,7 +86,9 @@ test.each([
       ...located.code,
     })
     const code = Object.fromEntries(files.map(([file, text]) => [file, text.replace(find, put)]))
-    const reasons = await listReasonsNotDone(code, located, run, description, { run: runner })
+    const reasons = await listReasonsNotDone(code, located, run, description, lab.files, {
+      run: runner,
+    })
     expect(reasons).toEqual([`it renames ${name}`])
   })
 })

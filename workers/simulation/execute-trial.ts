@@ -6,9 +6,9 @@ import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
 import type { CrashPointSite } from '../../app/simulation/engine/faults/crash.ts'
 import type { DefaultFault } from '../../app/simulation/judging/exercise/draw-default-faults.ts'
 import { drawDefaultFaults } from '../../app/simulation/judging/exercise/draw-default-faults.ts'
-import { isInvariant } from '../../app/simulation/judging/exercise/find-grading-failure.ts'
 import { addDefaultEditable } from '../../app/simulation/judging/exercise/resolve-graded-code.ts'
 import type { TrialResult, TrialTask } from '../../app/simulation/judging/exercise/tasks.ts'
+import { listCountedChecks } from '../../app/simulation/judging/races/list-counted-checks.ts'
 import type { Probe } from '../../app/simulation/judging/races/race-probe.ts'
 import { probeRun } from '../../app/simulation/judging/races/race-probe.ts'
 import { planCrashesAtCallSites } from '../../app/simulation/judging/sweep/crash-points.ts'
@@ -82,10 +82,9 @@ export async function executeTrial(
     crashPlans: planCrashesAtCallSites(sites),
     defaultFaults: drawsDefaultFaults ? drawFaults(task, prepared.inputs, session) : [],
     ...(probe && { probe: probeTrial(task, prepared.inputs, completed) }),
-    invariants: session
-      .listApplicableChecks(exercise)
-      .filter(isInvariant)
-      .map(({ name }) => name),
+    countedChecks: probe
+      ? listCountedChecks(session.reader(), session.listApplicableChecks(exercise), outcome.checks)
+      : [],
   }
   session.release()
   return runner.stopping ? stoppedProblem : result

@@ -68,6 +68,14 @@ function readText(trace: TraceReader, row: number): TracedText | undefined {
   return { message, isException: !('requeue' in (trace.payload(row) as object)) }
 }
 
+export const isProgrammingError = (message: string): boolean =>
+  /is not (defined|a function|iterable)|Cannot (read|access|destructure)/.test(message)
+
+export function hasProgrammingError(trace: TraceReader, row: number): boolean {
+  const text = readText(trace, row)
+  return text?.isException === true && isProgrammingError(text.message)
+}
+
 function listRows<Item>(
   trace: TraceReader,
   read: (trace: TraceReader, row: number) => Item | undefined,

@@ -92,7 +92,7 @@ export interface RaceSearchSummary {
 /** Says what was tried. It never claims all orders, because only some interruptions are tried. */
 export function describeRaceSearch({ orders, pairs, triedPairs }: RaceSearchSummary): string {
   const covered = `${triedPairs} of ${pluralize(pairs, 'pair')} of conflicting lines`
-  return `The search for races tried ${pluralize(orders, 'order')} for ${covered}.`
+  return `The search for races tried ${pluralize(orders, 'order')} for ${covered}, so other orders and other requests could still race.`
 }
 
 /** The result of the race tests and the search. A result omits it if nothing could have raced. */

@@ -11,6 +11,8 @@ export interface SystemDescription {
   readonly caches?: readonly string[]
   /** For each service that restarts by itself after a crash, the delay. */
   readonly restartDelaysMs?: Readonly<Record<string, number>>
+  /** The longest delay that the lab tolerates, if it states one. */
+  readonly maxHoldMs?: number
   readonly scenarios: readonly {
     readonly id: string
     readonly title: string
@@ -55,3 +57,6 @@ export interface SystemDescription {
   /** Absent if the lab declares none. */
   readonly untoleratedFaults?: readonly UntoleratedFault[]
 }
+
+export const isInvariant = ({ kind, role }: Pick<Check, 'kind' | 'role'>): boolean =>
+  kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'

@@ -460,6 +460,7 @@ export function createLabDescription(
     variants,
     services,
     ...(caches.length > 0 && { caches }),
+    ...(spec.maxHoldMs !== undefined && { maxHoldMs: spec.maxHoldMs }),
     restartDelaysMs: Object.fromEntries(
       Object.entries(spec.services).flatMap(([name, { restartAfterMs }]) =>
         restartAfterMs === undefined ? [] : [[name, restartAfterMs]],

@@ -1,9 +1,11 @@
 /** Presents a run with the learner's edits and inputs to checks that were written without them. */
+
 import { getCheckId } from '../../model/lab/check-ids.ts'
 import type { CodeChanges } from '../../model/lab/code-changes.ts'
 import type { ReplacedName } from '../../model/lab/replaced-names.ts'
 import { hasAddedTraffic, hasScenarioTraffic } from '../../model/protocol/input-settings.ts'
 import type { CheckResult } from '../../model/protocol/run-types.ts'
+import { isInvariant } from '../../model/protocol/system-description.ts'
 import type {
   Check,
   Fault,
@@ -24,7 +26,6 @@ import { findRenames } from '../judging/checks/find-renames.ts'
 import { followRenames } from '../judging/checks/original-names.ts'
 import { RenameGuard } from '../judging/checks/rename-guard.ts'
 import { createScopedView } from '../judging/checks/scoped-view.ts'
-import { isInvariant } from '../judging/exercise/find-grading-failure.ts'
 import type { DataSource, ReadRequest, RecordedReads } from '../judging/paths/path-types.ts'
 import { ReadRecorder } from '../judging/paths/read-recorder.ts'
 import type { ReadWatcher } from '../judging/paths/read-watcher.ts'

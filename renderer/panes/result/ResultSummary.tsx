@@ -32,6 +32,7 @@ import {
   ExperimentVerdictLine,
   FurtherRunRow,
 } from './ExperimentVerdictLine.tsx'
+import { usePreparedSuggestion } from './execute-experiment-runs.ts'
 import { OtherScenarios } from './OtherScenarios.tsx'
 import { useFailsElsewhere } from './other-scenarios-store.ts'
 import { useComparisonWithoutInputs } from './use-edit-comparison.ts'
@@ -58,6 +59,7 @@ export function ResultSummary(props: {
     experiment?.suggestion.expected,
   )
   const shown = omitsInputs ? withoutInputs : comparison
+  usePreparedSuggestion(experiment, isOutdated)
   const judged = useExperimentVerdict(experiment)
   const { verdict, problem, progress, cancel } = judged ?? {}
   const checking = judged && !verdict && !problem ? deriveProgressVerdict(progress) : null

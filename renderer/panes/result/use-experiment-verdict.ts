@@ -13,8 +13,9 @@ import {
 } from '../../../app/analysis/compare/failed-requests.ts'
 import { listOtherScenarios } from '../../../app/content/course/list-other-scenarios.ts'
 import { executePlan } from '../../../app/judge/execute-plan.ts'
-import type { ExperimentRun, Shortfall } from '../../../app/judge/plan-experiment.ts'
+import type { Shortfall } from '../../../app/judge/plan-experiment.ts'
 import { isWithheld, planExperiment } from '../../../app/judge/plan-experiment.ts'
+import type { RaceSearchSummary } from '../../../app/model/protocol/race-types.ts'
 import type { CheckResult } from '../../../app/model/protocol/run-types.ts'
 import type { JudgeProgress } from '../../../app/model/protocol/task-types.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -26,13 +27,10 @@ import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { markExperimentSolved } from '../../base/store/solved-experiments.ts'
 import { getRunVariant, suggestionVariantName } from '../../base/store/suggested-code.ts'
 import { getActiveDescription } from '../../base/store/workspaces.ts'
-import { executeHiddenRun } from '../../workspace/current-run/execute-hidden-run.ts'
-import type { FinishedRun } from '../../workspace/current-run/run-state.ts'
 import { getRunVerdict } from '../../workspace/current-run/run-verdict.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
-import { findCachedRun } from '../../workspace/run-history/background-runs.ts'
 import { ChartChoiceContext } from '../instruments/charts/chart-choice.ts'
-import { toChartRun } from '../instruments/charts/use-run-charts.ts'
+import { addHolds, createExperimentRunner } from './execute-experiment-runs.ts'
 import { listExperimentCharts } from './lead-result.ts'
 import { type PlannedTrial, planFurtherRun } from './plan-trials.ts'
 
@@ -44,6 +42,7 @@ export interface ExperimentVerdict {
   readonly shortfalls: readonly Shortfall[]
   /** The further run that has the shortfalls, unless they are those of the note's own run. */
   readonly failedIn: PlannedTrial | undefined
+  readonly raceSearch: RaceSearchSummary | undefined
   /** A missing `await` is a mistake even if it does no harm in this run. */
   readonly forgottenAwait: CodeWarning | undefined
   /** The failed requests that the suggested code also has. */
@@ -52,35 +51,6 @@ export interface ExperimentVerdict {
   /** False if the displayed run has inputs or other settings. */
   readonly isOfDisplayedRun: boolean
 }
-
-/** The runs of each experiment's suggested code, by their cache keys. */
-const suggestedRuns = new WeakMap<Experiment, Map<string, FinishedRun>>()
-
-/** Throws if the run does not complete. It is not kept, so the list of runs reveals no solution. */
-async function execute(request: RunRequest, signal: AbortSignal): Promise<FinishedRun> {
-  signal.throwIfAborted()
-  const cached = findCachedRun(request)
-  if (cached) return cached
-  const outcome = await executeHiddenRun(request, { signal })
-  if (outcome.status === 'superseded') throw new Error('The run was stopped.')
-  if (outcome.status !== 'finished') throw new Error(outcome.problem.message)
-  if (getRunVerdict(outcome.result) === 'aborted') throw new Error(outcome.result.error?.message)
-  return outcome.run
-}
-
-async function executeSuggested(
-  experiment: Experiment,
-  request: RunRequest,
-  signal: AbortSignal,
-): Promise<FinishedRun> {
-  const known = suggestedRuns.get(experiment) ?? new Map<string, FinishedRun>()
-  const key = getRunCacheKey(request)
-  const run = known.get(key) ?? (await execute(request, signal))
-  suggestedRuns.set(experiment, known.set(key, run))
-  return run
-}
-
-const toJudgedRun = (run: FinishedRun) => ({ ...toChartRun(run), result: run.result! })
 
 const findAwaits: AwaitFinder = async (files, checked) =>
   (await import('../editor/typescript/find-missing-awaits.ts')).findMissingAwaits(files, checked)
@@ -95,33 +65,25 @@ async function judge(
   const { request, suggestion } = experiment
   const { variant, workspace, base, code = {} } = displayed
   const own = { ...request, variant, code, ...(workspace && base && { workspace, base }) }
-  const requests = {
-    original: request,
-    suggested: { ...request, code: experiment.code },
-    attempt: own,
-  }
-  const runCode = async ({ code: name, further }: ExperimentRun) => {
-    const planned = further ? planFurtherRun(requests[name], further).request : requests[name]
-    if (name === 'suggested')
-      return toJudgedRun(await executeSuggested(experiment, planned, signal))
-    return toJudgedRun(await execute(planned, signal))
-  }
+  const runCode = createExperimentRunner(experiment, own, signal)
   const { expected = [], furtherRuns = [], quantity, isCost = false, limit, exact } = suggestion
   const withEdits = (edits: typeof code = {}) => ({ ...experiment.original, ...edits })
-  const otherScenarios = listOtherScenarios(
-    getActiveDescription(labStore.get())!,
-    request.scenario,
-    withEdits(experiment.code),
-    withEdits(code),
-  )
+  const lab = getActiveDescription(labStore.get())!
+  const files = {
+    original: experiment.original,
+    suggested: withEdits(experiment.code),
+    attempt: withEdits(code),
+  }
+  const otherScenarios = listOtherScenarios(lab, request.scenario, files.suggested, files.attempt)
   const goal = { expected, furtherRuns, otherScenarios, quantity, isCost, limit, exact }
-  const { shortfalls, failedIn, runs, runCount } = await executePlan(planExperiment(goal, charts), {
+  const plan = planExperiment(goal, charts, { lab, files })
+  const { shortfalls, failedIn, holds, raceSearch, runs, runCount } = await executePlan(plan, {
     // The signal stops the runs.
     start: (run) => ({ done: runCode(run), stop() {} }),
     onProgress,
   }).done
   const given = [experiment.code, experiment.start?.code].map(withEdits)
-  const [forgottenAwait] = await listForgottenAwaits(withEdits(code), given, findAwaits)
+  const [forgottenAwait] = await listForgottenAwaits(files.attempt, given, findAwaits)
   const isDone = shortfalls.length === 0 && forgottenAwait === undefined
   if (isDone && workspace !== undefined && workspace === getDraft(experiment, 'written')?.workspace)
     markExperimentSolved(experiment, code)
@@ -130,7 +92,10 @@ async function judge(
     isWithheld: shortfalls.length > 0 && shortfalls.every(isWithheld) && !forgottenAwait,
     runCount,
     shortfalls,
-    failedIn: failedIn && planFurtherRun(own, failedIn),
+    failedIn: holds
+      ? { title: t('tryIt.race'), request: addHolds(own, holds) }
+      : failedIn && planFurtherRun(own, failedIn),
+    raceSearch,
     forgottenAwait,
     expectedFailures: listSharedRequestFailures(runs.suggested.trace, runs.attempt.trace),
     suggestedChecks: runs.suggested.result.checks,

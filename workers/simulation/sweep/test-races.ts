@@ -3,7 +3,6 @@
  * find the races that the original timing hides.
  */
 
-import { isInvariant } from '../../../app/content/verify/faults/outcome-failures.ts'
 import type {
   FailedRaceRun,
   RaceFailure,
@@ -16,6 +15,7 @@ import {
   type RunProblem,
   type RunSpec,
 } from '../../../app/model/protocol/run-types.ts'
+import { isInvariant } from '../../../app/model/protocol/system-description.ts'
 import type { FinishedRunOutcome } from '../../../app/simulation/judging/run-outcome.ts'
 import { getRunAbortProblem } from '../../../app/simulation/judging/run-outcome.ts'
 import {

@@ -1,4 +1,5 @@
 /** Verifies that the reference solution keeps its invariants under one additional fault. */
+
 import { patternVariantId } from '../../../model/lab/lab-files.ts'
 import { formatList } from '../../../model/lab/name-suggestions.ts'
 import {
@@ -10,11 +11,12 @@ import {
 } from '../../../model/protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
 import type { SweepWarning } from '../../../model/protocol/sweep-types.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import { groupBy } from '../../../model/trace/collections.ts'
 import { getServiceOfInstance } from '../../../model/trace/fault-target-names.ts'
 import { formatCount, pluralize } from '../../../model/trace/text/format-value.ts'
 import type { Finding, VerificationContext, VerificationPart } from '../verification-part.ts'
-import { getFailureKey, isInvariant } from './outcome-failures.ts'
+import { getFailureKey } from './outcome-failures.ts'
 import {
   builtinCheckTitles,
   listFaultTargets,

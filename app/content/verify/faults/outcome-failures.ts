@@ -1,13 +1,11 @@
 /** Finds the failed invariants and the errors in the outcome of a run. */
+
 import type { VerificationFailure } from '../../../model/protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
-import type { Check } from '../../../model/sdk/orrery.d.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import type { FinishedRunOutcome } from '../../../simulation/judging/run-outcome.ts'
 
 /** An `always` or `eventually` check without a role counts as an invariant. */
-export const isInvariant = ({ kind, role }: Pick<Check, 'kind' | 'role'>): boolean =>
-  kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
-
 /** `eventually` checks count only if the fault has healed, because they may need every instance. */
 export function findOutcomeFailures(
   { checks, error, uncaught }: Pick<FinishedRunOutcome, 'checks' | 'error' | 'uncaught'>,

@@ -6,12 +6,13 @@
  * - A SQL check has one of those names in its query.
  * - The scenario crashes a worker before its third `acquire`, which now never happens.
  */
+
 import { containsName } from '../../../model/lab/name-uses.ts'
 import type { ReplacedName } from '../../../model/lab/replaced-names.ts'
 import { type CheckResult, isCheckViolated } from '../../../model/protocol/run-types.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import type { Check, Fault, LabSpec, Run } from '../../../model/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
-import { isInvariant } from '../exercise/find-grading-failure.ts'
 import { formatRenamePlace, isNameGone, listTraceNames } from './find-renames.ts'
 import { RenameUndoer, selectUndoableRenames } from './undo-renames.ts'
 

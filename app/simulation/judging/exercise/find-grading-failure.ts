@@ -2,6 +2,7 @@
 
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import { type CheckResult, isCheckViolated } from '../../../model/protocol/run-types.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 
 /** A check that a submission fails in one run. */
@@ -54,9 +55,6 @@ const blocksAnswer = (result: CheckResult): boolean =>
   isCheckViolated(result) || (!result.judged && result.kind !== 'sometimes')
 
 /** A check without a role is an invariant, unless it only looks for an example. */
-export const isInvariant = ({ kind, role }: PlainCheck): boolean =>
-  kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
-
 /**
  * Lists the checks that fail in a default trial, with the exercise's own check first. The author
  * did not design the trial, so a check whose precondition does not occur is not a failure.

@@ -5,9 +5,10 @@
 
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import type { ProgramPlan, ProgramTrial } from '../../../model/protocol/program-types.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import type { Check, Exercise, Fault, LabSpec } from '../../../model/sdk/orrery.d.ts'
 import { databaseTargetPrefix } from '../../../model/trace/fault-target-names.ts'
-import { isInvariant, isSuspended } from './find-grading-failure.ts'
+import { isSuspended } from './find-grading-failure.ts'
 import {
   limitsFailedRequests,
   listDefaultFaultKinds,

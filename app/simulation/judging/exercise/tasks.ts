@@ -42,8 +42,8 @@ export interface TrialResult {
   readonly crashPlans: readonly (readonly Fault[])[]
   readonly defaultFaults: readonly DefaultFault[]
   readonly probe?: Probe
-  /** The names of the checks that are invariants. */
-  readonly invariants: readonly string[]
+  /** The names of the checks that can count in the search for races. It needs a `probe`. */
+  readonly countedChecks: readonly string[]
 }
 
 export type ExerciseTaskSpec = OutlineTask | TrialTask

@@ -2,10 +2,11 @@
 
 import { getCheckId } from '../../../model/lab/check-ids.ts'
 import type { GradedTrial } from '../../../model/protocol/exercise-types.ts'
+import { isInvariant } from '../../../model/protocol/system-description.ts'
 import { describeExercise } from './describe-exercise.ts'
 import { coversTrial } from './exercise-report.ts'
 import { getExerciseTask } from './exercise-task.ts'
-import { type ExerciseFailure, isInvariant } from './find-grading-failure.ts'
+import type { ExerciseFailure } from './find-grading-failure.ts'
 import type { PlainCheck, PlainExercise } from './plain-exercise.ts'
 
 export interface UntestedRequirement {

@@ -4,6 +4,7 @@ import { EventKind } from '../../../model/trace/format.ts'
 import type { TraceReader } from '../../../model/trace/reader.ts'
 import type { Activity } from './list-activities.ts'
 import { listActivities } from './list-activities.ts'
+import { isErrorResponse } from './list-counted-checks.ts'
 import type { Interruption } from './list-interruptions.ts'
 import { listInterruptions } from './list-interruptions.ts'
 
@@ -41,6 +42,15 @@ const maxActivitiesInPeriod = 400
 const eventsPerStatement = 70
 const eventsOfSmallRun = 10_000
 
+/** Code can also give up by itself, as with `Promise.race` and a timer. */
+function isErrorAfterTimer(trace: TraceReader, row: number): boolean {
+  if (!isErrorResponse(trace, row)) return false
+  const isAtOnce = (cause: number) => cause > 0 && trace.time(cause) === trace.time(row)
+  for (let cause = trace.parent(row); isAtOnce(cause); cause = trace.parent(cause))
+    if (trace.kind(cause) === EventKind.wake || trace.kind(cause) === EventKind.fire) return true
+  return false
+}
+
 export function probeRun(
   trace: TraceReader,
   { interruptions, period }: ProbeRequest,
@@ -52,6 +62,7 @@ export function probeRun(
     const kind = trace.kind(row)
     if (kind === EventKind.query) statements++
     else if (kind === EventKind.requeue) timeoutsUs.push(trace.time(row))
+    else if (isErrorAfterTimer(trace, row)) timeoutsUs.push(trace.time(row))
     else if (kind === EventKind.reject || kind === EventKind.refuse) {
       const { code = '' } = trace.payload(row) as { code?: string }
       if (code === '40P01') deadlocks++
