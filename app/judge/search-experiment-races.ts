@@ -13,7 +13,7 @@ import { getRunAbortProblem } from '../simulation/judging/run-outcome.ts'
 import type { ExperimentPlan, ExperimentRun, JudgedRun } from './experiment-runs.ts'
 import { listNewLines } from './list-new-lines.ts'
 import { planRun } from './plan.ts'
-import type { FoundRace, Prober, SearchBaseline } from './plan-race-search.ts'
+import type { FoundRace, Prober, SearchBaseline, SearchBudget } from './plan-race-search.ts'
 import { RaceSearch } from './plan-race-search.ts'
 
 export interface ExperimentSystem {
@@ -42,6 +42,9 @@ const noteSettings: RaceRunSettings = {
   faults: [],
   withoutScenarioFaults: false,
 }
+
+/** It is several times that of the attempt, whose first few orders have found the race. */
+const suggestedBudget: SearchBudget = { runs: 24, minInterruptions: 8 }
 
 const runWithHolds = (code: SearchedCode, holds: readonly Fault[]): ExperimentPlan<JudgedRun> =>
   planRun<ExperimentRun, JudgedRun>({ code, holds })
@@ -91,7 +94,7 @@ export function* planExperimentSearch(
   function* hasSuggestedRace(check: string, holds: readonly Fault[]): ExperimentPlan<boolean> {
     const { result } = yield* runWithHolds('suggested', holds)
     if (result.checks.some((it) => it.name === check && isCheckViolated(it))) return true
-    const search = new RaceSearch(createProber('suggested', check))
+    const search = new RaceSearch(createProber('suggested', check), suggestedBudget)
     return (yield* search.search([createBaseline('suggested')])) !== null
   }
 

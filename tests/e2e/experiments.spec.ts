@@ -17,14 +17,11 @@ const viewport = { width: 1280, height: 720 }
 const folder = path.join(e2eRepositoryRoot, 'patterns')
 
 /** The thorough suite has all experiments. The notes on sagas change the same variant in turn. */
-function listExperiments() {
+function listExperiments(listsAll = process.env.ORRERY_SUITE === 'thorough') {
   return readCourseChapters(folder)
     .flatMap(({ course, id, notes }) => notes.map((note) => ({ course, chapter: id, note })))
     .filter(({ note }) => /^(build:|-) /m.test(note.panes ?? ''))
-    .filter(
-      ({ chapter }, index) =>
-        process.env.ORRERY_SUITE === 'thorough' || chapter === 'sagas' || index % 45 === 0,
-    )
+    .filter(({ chapter }, index) => listsAll || chapter === 'sagas' || index % 45 === 0)
     .flatMap(({ note, ...place }) => {
       const lab = readLabFiles(folder, note.lesson!.lab)
       const variant = findNoteRun(note)!.variant!
@@ -201,4 +198,37 @@ test('an answer that fails in another scenario is not done', async ({ orrery }) 
   await expect(page.locator('.result-verdict')).toHaveText(/^Not done yet/)
   await expect(page.locator('.result-row', { hasText: 'Show it' })).toBeVisible()
   await expect(page.locator('.course-note.current')).not.toContainText('Solved')
+})
+
+test('an answer with a race is not done, and a pass says what was tried', async ({ orrery }) => {
+  test.slow()
+  const address = '#/courses/large-scale-systems/availability?section=failure-detection'
+  const page = await orrery.open(address, { viewport })
+  const verdict = page.locator('.result-verdict')
+  const { solution } = listExperiments(true).find((it) => it.address === address)!
+  const panes = new AppPageObject(page)
+  const runWith = async (code: string, title: string, shown: string) => {
+    // Monaco applies a paste asynchronously, and then shows the end of the file.
+    await panes.pasteFile(`${code}// ${title}`)
+    await expect(panes.lines).toContainText(title)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(verdict).toContainText(shown, { timeout: 240_000 })
+  }
+  await openExperiment(page, 'Failure detection', 'Write it')
+
+  const testFirst = `const current = await db.query('select from leadership where term = $1', [term])
+  if (current.rowCount === 0) return { ok: false }`
+  const racy = solution!
+    .replace(/\/\/ Fencing: one.*\n.*/, () => testFirst)
+    .replace(/select \$1, \$2, term from leadership.*/, () => 'values ($1, $2, $3)')
+  await runWith(racy, 'Racy', 'Not done yet.')
+  const race = page.locator('.result-row', { hasText: 'Another order of the same requests' })
+  await expect(race).toBeInViewport({ ratio: 1 })
+  await race.getByRole('button', { name: 'Show it' }).click()
+  await expect(verdict).toContainText(/^Not done yet.*This verdict uses the section’s settings/)
+  await expect(race).toHaveCount(0)
+  await page.locator('.monaco-editor textarea, .monaco-editor .native-edit-context').first().focus()
+
+  await runWith(solution!.replace('for share', 'for update'), 'Locked', 'Done.')
+  await expect(verdict).toContainText(/The search for races tried \d+ orders?/)
 })

@@ -55,16 +55,26 @@ export interface ExperimentVerdict {
 const findAwaits: AwaitFinder = async (files, checked) =>
   (await import('../editor/typescript/find-missing-awaits.ts')).findMissingAwaits(files, checked)
 
+type DraftVerdict = Omit<ExperimentVerdict, 'isOfDisplayedRun'>
+
+/** Returns the note's own run with the displayed code. */
+function createOwnRequest({ request }: Experiment, displayed: RunRequest): RunRequest {
+  const { variant, workspace, base, code = {} } = displayed
+  return { ...request, variant, code, ...(workspace && base && { workspace, base }) }
+}
+
+/** Showing the run in which a draft fails must not judge that draft again. */
+const lastVerdicts = new WeakMap<Experiment, { key: string; verdict: DraftVerdict }>()
+
 async function judge(
   experiment: Experiment,
-  displayed: RunRequest,
+  own: RunRequest,
   charts: readonly ChartDefinition[],
   signal: AbortSignal,
   onProgress: (progress: JudgeProgress) => void,
-): Promise<ExperimentVerdict> {
+): Promise<DraftVerdict> {
   const { request, suggestion } = experiment
-  const { variant, workspace, base, code = {} } = displayed
-  const own = { ...request, variant, code, ...(workspace && base && { workspace, base }) }
+  const { workspace, code = {} } = own
   const runCode = createExperimentRunner(experiment, own, signal)
   const { expected = [], furtherRuns = [], quantity, isCost = false, limit, exact } = suggestion
   const withEdits = (edits: typeof code = {}) => ({ ...experiment.original, ...edits })
@@ -99,7 +109,6 @@ async function judge(
     forgottenAwait,
     expectedFailures: listSharedRequestFailures(runs.suggested.trace, runs.attempt.trace),
     suggestedChecks: runs.suggested.result.checks,
-    isOfDisplayedRun: getRunCacheKey(own) === getRunCacheKey(displayed),
   }
 }
 
@@ -135,11 +144,18 @@ export function useExperimentVerdict(experiment: Experiment | undefined): Judgin
       show({ problem: t('tryIt.canceled') })
       judging.abort()
     }
+    const own = createOwnRequest(experiment, request)
+    const key = `${own.workspace} ${getRunCacheKey(own)}`
+    const isOfDisplayedRun = getRunCacheKey(own) === getRunCacheKey(request)
+    const conclude = (verdict: DraftVerdict) => {
+      lastVerdicts.set(experiment, { key, verdict })
+      show({ verdict: { ...verdict, isOfDisplayedRun } })
+    }
+    const last = lastVerdicts.get(experiment)
+    if (last?.key === key) return conclude(last.verdict)
     const charts = listExperimentCharts(labStore.get().contents!, choice)
-    judge(experiment, request, charts, judging.signal, (progress) =>
-      show({ progress, cancel }),
-    ).then(
-      (verdict) => show({ verdict }),
+    judge(experiment, own, charts, judging.signal, (progress) => show({ progress, cancel })).then(
+      conclude,
       ({ message }: Error) => show({ problem: t('tryIt.notJudged', { reason: message }) }),
     )
     return () => judging.abort()

@@ -26,7 +26,7 @@ function hasFailedInConflict(trace: TraceReader, request: number): boolean {
   for (let row = request; row <= trace.count; row++) {
     if (trace.request(row) !== request) continue
     hasCause ||= isConflict(trace, row) || hasProgrammingError(trace, row)
-    hasFailed ||= isErrorResponse(trace, row)
+    hasFailed ||= trace.value(row) === request && isErrorResponse(trace, row)
   }
   return hasCause && hasFailed
 }
