@@ -290,6 +290,8 @@ export default [
     scenario: 'suggestions-away',
     variant: 'pattern',
     editable: ['signup.ts', 'lib/workflows.ts', 'lib/types.ts'],
+    // A correct answer can wait for the whole second, so any hold could break that limit.
+    maxHoldMs: 0,
     trials: [
       { knobs: { maxAttempts: 8, replicas: 2 }, seeds: 2 },
       trial('double-click', outage('mail', 150, 60_000)),
