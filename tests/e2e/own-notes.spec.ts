@@ -99,6 +99,7 @@ desktopTest('a folder folds and fits, and its copies can be deleted', async ({ o
   await expect.poll(readCopies).not.toContain('A private thought.')
 
   await answerFileChooser(page, folder, () => button('Folder…').click())
+  await button('Replace the earlier notes').click()
   await page.getByRole('link', { name: 'week-3', exact: true }).click()
   await expect.poll(() => page.evaluate(() => CSS.highlights.get('mark')?.size)).toBe(2)
   await button('Delete the copies').click()

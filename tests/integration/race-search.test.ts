@@ -10,6 +10,7 @@ import { listReasonsNotDone } from '../../app/judge/verify-experiment.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { countRaceColumns, showsLostUpdate } from '../../app/model/protocol/story-types.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
+import { listCountedChecks } from '../../app/simulation/judging/races/list-counted-checks.ts'
 import {
   createBooth,
   createTicketSpec,
@@ -42,7 +43,11 @@ async function tell(spec: RunSpec) {
     (report) => report.type === 'trace' && parts.push(report),
   ).done
   const run = { trace: readTrace({ parts }), shapes: done.shapes, changes: done.changes }
-  return { result: done.result, story: tellStory(run, toStoryWitness(done.result.checks[0]!)) }
+  return {
+    trace: run.trace,
+    result: done.result,
+    story: tellStory(run, toStoryWitness(done.result.checks[0]!)),
+  }
 }
 
 const withLease = `while (!(await call('roll', 'acquireLease'))) await sleep(20)
@@ -114,6 +119,18 @@ test.each<[string, string, TicketOptions?]>([
   const { violations, races } = await sweep(createTicketSpec(body, options))
   expect(violations).toBe(0)
   expect(races!.search!.orders).toBeGreaterThan(0)
+})
+
+test('a limit does not count against a request of which only the duplicate has failed', async () => {
+  const body = `await db.query('insert into seats values ($1, 0)', [100 + n])`
+  const check = `(run) => ({ event: run.requests()[0].event, because: 'A sale is slow.' })`
+  const { trace, result } = await tell({
+    ...createTicketSpec(body, { schema: seats, check }),
+    faults: [{ kind: 'duplicate', from: 'clients', to: 'booth', nth: 1 }],
+  })
+  expect(result).toMatchObject({ idleFaults: [], checks: [{ judged: true, held: false }] })
+  const declared = [{ name: 'sales are correct', kind: 'always', role: 'performance' } as const]
+  expect(listCountedChecks(trace, declared, result.checks)).toEqual([])
 })
 
 const sumQuery = 'select sum(sales) from seats having sum(sales) <> 0'

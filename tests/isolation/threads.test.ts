@@ -97,8 +97,10 @@ const threadCases: readonly ThreadCase[] = [
   reuseCase('a catastrophic regular expression', {
     expectedMessage: /^(target|The run) hung in handler "hit"( of target)? \(target\.ts:4\)/,
   }),
-  // Migration discovery already encounters this hang, before the threads start.
-  reuseCase('a catastrophic regular expression at the top level'),
+  // Migration discovery can encounter this hang first, before the threads start.
+  reuseCase('a catastrophic regular expression at the top level', {
+    expectedMessage: /^(target|The run) hung in the top level( of target)? \(target\.ts:2\)/,
+  }),
   reuseCase('an endless recursive query', {
     expectedMessage: /^The database of target hung in the statement at target\.ts:5/,
   }),

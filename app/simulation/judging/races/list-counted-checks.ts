@@ -26,7 +26,12 @@ function hasFailedInConflict(trace: TraceReader, request: number): boolean {
   for (let row = request; row <= trace.count; row++) {
     if (trace.request(row) !== request) continue
     hasCause ||= isConflict(trace, row) || hasProgrammingError(trace, row)
-    hasFailed ||= trace.value(row) === request && isErrorResponse(trace, row)
+    const kind = trace.kind(row)
+    if ((kind !== EventKind.reply && kind !== EventKind.fail) || trace.value(row) !== request)
+      continue
+    // A request has succeeded even if its duplicate has failed.
+    if (!isErrorResponse(trace, row)) return false
+    hasFailed = true
   }
   return hasCause && hasFailed
 }
