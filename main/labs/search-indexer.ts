@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
-import { createCourseSearchDocuments } from '../../app/content/search/course-documents.ts'
+import {
+  createCourseSearchDocuments,
+  listCourseSections,
+} from '../../app/content/search/course-documents.ts'
 import {
   createGuideSearchDocuments,
   createGuideSummaryDocument,
@@ -13,6 +16,7 @@ import {
 } from '../../app/content/search/lab-documents.ts'
 import type { ContentIndexes } from '../../app/content/search/search-content.ts'
 import { type SearchDocument, SearchIndex } from '../../app/content/search/search-index.ts'
+import { SectionIndex } from '../../app/content/search/section-index.ts'
 import { type Subject, SubjectIndex } from '../../app/content/search/subject-index.ts'
 import { TermIndex } from '../../app/content/search/term-index.ts'
 import type { GlossaryTerm } from '../../app/model/lab/glossary.ts'
@@ -38,6 +42,7 @@ export class SearchIndexer {
   readonly #index = new SearchIndex<SearchHitLocation>()
   #terms = new TermIndex([], [])
   #subjects = new SubjectIndex([], '')
+  #sections = new SectionIndex([])
   /** The summary of each subject by its owner, or null until the subjects have been indexed. */
   #subjectSummaries: Map<string, Documents[number]> | null = null
   #glossary: readonly GlossaryTerm[] = []
@@ -57,7 +62,12 @@ export class SearchIndexer {
   }
 
   get indexes(): ContentIndexes {
-    return { terms: this.#terms, subjects: this.#subjects, texts: this.#index }
+    return {
+      terms: this.#terms,
+      subjects: this.#subjects,
+      sections: this.#sections,
+      texts: this.#index,
+    }
   }
 
   /** Indexes the terms and subjects after a delay. Unlike the texts, they take little memory. */
@@ -75,6 +85,7 @@ export class SearchIndexer {
     const stored = this.#indexed.size === 0 ? this.#catalogue.readSearchContent() : null
     if (stored !== null) {
       this.#index.restore(stored.texts)
+      this.#sections.restore(stored.sections)
       this.#indexed = stored.sourceHashes
     }
     this.#initialIndexing = this.#indexLabs(stored?.subjectTexts).catch((error) => {
@@ -89,6 +100,7 @@ export class SearchIndexer {
     await this.prepare()
     return {
       texts: this.#index.save(),
+      sections: this.#sections.save(),
       subjectTexts: this.#subjects.saveTexts(),
       sourceHashes: this.#indexed,
     }
@@ -130,10 +142,7 @@ export class SearchIndexer {
           ...guide.cards.map((card) => createCardSearchDocument(guide.lab, card)),
         ])
       for (const lab of labs) await this.indexLab(lab)
-      for (const chapter of this.#catalogue.courseChapters)
-        await this.updateIndex(chapter.file, chapter.text, () =>
-          createCourseSearchDocuments(chapter.course, chapter),
-        )
+      await this.#indexCourses()
       for (const challenge of this.#catalogue.challenges.list())
         await this.updateIndex(`challenge ${challenge.id}`, challenge.id, () =>
           createChallengeSearchDocuments(challenge),
@@ -143,6 +152,19 @@ export class SearchIndexer {
     } finally {
       this.#isIndexing = false
     }
+  }
+
+  async #indexCourses(): Promise<void> {
+    const chapters = this.#catalogue.courseChapters
+    const listHashes = (): string => chapters.map(({ file }) => this.#indexed.get(file)).join()
+    const previousHashes = listHashes()
+    for (const chapter of chapters)
+      await this.updateIndex(chapter.file, chapter.text, () =>
+        createCourseSearchDocuments(chapter.course, chapter),
+      )
+    if (listHashes() === previousHashes) return
+    const sections = chapters.flatMap((chapter) => listCourseSections(chapter.course, chapter))
+    this.#sections = new SectionIndex(sections)
   }
 
   #indexSubjects(labs: readonly LoadedLab[], phrases: string): Map<string, Documents[number]> {

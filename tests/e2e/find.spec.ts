@@ -40,7 +40,13 @@ test('opens each search result at its location from any page', async ({ orrery }
   await page.getByRole('option', { name: /How does fencing with a term/ }).click()
   await expect(page.getByRole('article', { name: 'Card' })).toContainText('fencing with a term')
 
-  await search('theme dark')
+  await search('deadlock')
+  const racePage = /^Run transactions in every order/
+  await expect(page.getByRole('option').nth(1)).toHaveText(racePage)
+  await field.fill('two transactions')
+  await expect(first).toHaveText(racePage)
+
+  await field.fill('theme dark')
   await page.keyboard.press('Enter')
   await expect(field).toBeHidden()
   await search('order')

@@ -205,3 +205,29 @@ test.each(['Redis', 'RabbitMQ', 'Kafka', 'Postgres'])(
     expect(hits.map(({ lab }) => lab)).not.toContain('canary-and-ab-testing')
   },
 )
+
+test.each([
+  ['hedging slow requests', 'tail-latency'],
+  ['error budgets', 'slos'],
+  ['why are watermarks needed', 'hopping-windows'],
+  ['keyset pagination with cursors', 'pagination'],
+  ['geo sharding', 'geosharding-at-tinder'],
+  ['drain connections', 'rolling-deployment'],
+  ['amdahl', 'linear-scalability'],
+  ['KrakenD', 'gateway-aggregation'],
+])('"%s" has the section that explains it among the first three hits', async (query, section) => {
+  for (const course of [undefined, 'large-scale-systems']) {
+    const places = (await search(query, course)).map(({ place }) => place)
+    const positions = places.flatMap((place, index) =>
+      place.kind === 'course' && place.section === section ? index : [],
+    )
+    expect(positions).toEqual([expect.toBeOneOf([0, 1, 2])])
+  }
+})
+
+test.each(['kafka tombstones', 'bloom filter', 'await sleep(', '"retry storms are"'])(
+  'no section claims to explain "%s"',
+  async (query) => {
+    expect((await search(query)).filter(({ explains }) => explains)).toEqual([])
+  },
+)

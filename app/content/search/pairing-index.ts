@@ -26,7 +26,7 @@ export interface PairingContent {
 export type Weights = Map<string, number>
 
 /** These words give the role of a section instead of its subject. */
-const roleStems = new Set(
+export const roleStems = new Set(
   (
     'advantage approach architecture basic benefit best case challenge chapter common con concept ' +
     'conclusion consideration definition design disadvantage drawback example explained how ' +

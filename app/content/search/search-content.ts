@@ -1,4 +1,4 @@
-/** Combines the results of the indexes of terms, subjects, and texts. */
+/** Combines the results of the indexes of terms, subjects, sections, and texts. */
 import type { SearchHitLocation } from './lab-documents.ts'
 import {
   groupHitsByKind,
@@ -6,12 +6,14 @@ import {
   type SearchIndex,
   type SearchOptions,
 } from './search-index.ts'
+import type { SectionIndex } from './section-index.ts'
 import type { SubjectIndex } from './subject-index.ts'
 import type { TermIndex, TermSearchContext } from './term-index.ts'
 
 export interface ContentIndexes {
   readonly terms: TermIndex
   readonly subjects?: SubjectIndex
+  readonly sections?: SectionIndex
   readonly texts: SearchIndex<SearchHitLocation>
 }
 
@@ -26,7 +28,8 @@ export function searchContent(indexes: ContentIndexes, typed: string, context: C
     indexes.terms.listNames(typed).length > 0 ? typed : typed.replace(/\b([A-Z]{2,})s\b/g, '$1')
   const hits = findHits(indexes, query, context)
   const subjects = findSubjects(indexes, query, hits)
-  const isFound = hits.length > 0 || subjects.some(({ isExact }) => isExact)
+  const sections = findSections(indexes, query, context, hits)
+  const isFound = hits.length + sections.length > 0 || subjects.some(({ isExact }) => isExact)
   const suggestion = isFound ? undefined : indexes.terms.suggest(query)
   // A partial match ranks below a passage or a note that has every word, but above a file or
   // an exercise that does.
@@ -36,7 +39,11 @@ export function searchContent(indexes: ContentIndexes, typed: string, context: C
     // A quotation asks for all of its words.
     const partial =
       hits.length > 0 || query.includes('"') ? [] : findPartial(indexes, query, context)
-    return groupHitsByKind([...hits, ...ranked, ...partial], query)
+    const explained = new Set(sections.map(getPlaceKey))
+    const others = [...hits, ...ranked, ...partial].filter(
+      (hit) => !explained.has(getPlaceKey(hit)),
+    )
+    return groupHitsByKind([...sections, ...others], query)
   }
   return findHits(indexes, suggestion, context)
     .slice(0, 1)
@@ -52,9 +59,20 @@ function findPartial({ texts, subjects }: ContentIndexes, query: string, context
   return hits.length === 0 && rarer !== undefined ? find(rarer) : hits
 }
 
+const isQuotationOrCode = (query: string): boolean => /["{=_]|\w\(|[a-z]\.[a-z]| '/i.test(query)
+
+/** A section replaces its hit among the texts, so it is exact if that hit has the phrase. */
+function findSections(indexes: ContentIndexes, query: string, context: Context, hits: Hits): Hits {
+  if (isQuotationOrCode(query)) return []
+  const termNames = indexes.terms.listNames(query)
+  const sections = indexes.sections?.find(query, { ...context, termNames }) ?? []
+  const withPhrase = new Set(hits.filter(({ hasPhrase }) => hasPhrase).map(getPlaceKey))
+  return sections.map((hit) => (withPhrase.has(getPlaceKey(hit)) ? { ...hit, isExact: true } : hit))
+}
+
 /** A known term, a quotation, or code does not describe a problem. */
 function findSubjects({ subjects, terms }: ContentIndexes, query: string, hits: Hits): Hits {
-  if (terms.listNames(query).length > 0 || /["{=_]|\w\(|[a-z]\.[a-z]| '/i.test(query)) return []
+  if (terms.listNames(query).length > 0 || isQuotationOrCode(query)) return []
   const listed = new Set(hits.filter(({ kind }) => kind === 'lab').map(({ lab }) => lab))
   const needsEveryWord = hits.some(({ kind }) => kind === 'course' || kind === 'lesson')
   return subjects?.find(query, needsEveryWord).filter(({ lab }) => !listed.has(lab)) ?? []
@@ -74,17 +92,20 @@ function findTerms(terms: TermIndex, query: string, context: Context): Hits {
   return all.filter((hit) => hit === all.find(({ title }) => title === hit.title))
 }
 
+const getPlaceKey = ({ place }: Hits[number]): string =>
+  place.kind === 'text' ? `${place.lab} ${place.text}` : JSON.stringify(place)
+
 function findHits({ terms, texts }: ContentIndexes, query: string, context: Context): Hits {
   const termHits = findTerms(terms, query, context)
   const textHits = texts.find(query, { ...context, termNames: terms.listNames(query) })
   // A result that opens the same place as a better one is a duplicate. Terms that are explained in
   // the same passage are all kept, because each shows its own definition.
-  const getKey = ({ place }: Hits[number]) =>
-    place.kind === 'text' ? `${place.lab} ${place.text}` : JSON.stringify(place)
   const named = termHits.filter(({ isTermMatch }) => isTermMatch)
-  const namedPlaces = new Set(named.map(getKey))
-  const otherHits = textHits.filter((hit) => !namedPlaces.has(getKey(hit)))
-  const labPlaces = new Set(otherHits.filter(({ kind }) => kind === 'lab').map(getKey))
-  const distinctTerms = termHits.filter((hit) => hit.isTermMatch || !labPlaces.has(getKey(hit)))
+  const namedPlaces = new Set(named.map(getPlaceKey))
+  const otherHits = textHits.filter((hit) => !namedPlaces.has(getPlaceKey(hit)))
+  const labPlaces = new Set(otherHits.filter(({ kind }) => kind === 'lab').map(getPlaceKey))
+  const distinctTerms = termHits.filter(
+    (hit) => hit.isTermMatch || !labPlaces.has(getPlaceKey(hit)),
+  )
   return groupHitsByKind([...distinctTerms, ...otherHits], query)
 }

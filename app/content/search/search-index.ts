@@ -52,6 +52,8 @@ export interface SearchHit<Place> {
   readonly isTermMatch?: true
   /** Set if the query is the name of this course, lab, or guide. */
   readonly isNamed?: true
+  /** Set for a section of a course that explains the subject of the query. */
+  readonly explains?: true
   /** Set if the text has the words of a longer query in sequence. */
   readonly hasPhrase?: true
   /** The corrected query, if the query that was typed has no hits. */
@@ -87,6 +89,7 @@ export interface StoredSearchIndex<Place> {
 }
 
 const maxHitsPerKind = 5
+const maxHitsBeforeSections = 2
 const maxPhraseCandidates = 300
 const minPartialShare = 0.6
 /** Hits in the open lab rank above equally good hits elsewhere. */
@@ -312,7 +315,8 @@ function createHit<Place>(
  * Puts the hits that the query names first, such as a lab or a term, and groups the other hits by
  * kind. Kinds with an exact hit come first, and ties keep the default order. A suggestion is kept
  * only if there are no other hits. The hits of `firstKind` precede all others, except for a command
- * that starts with the query and the first lab whose title contains its words.
+ * that starts with the query and the first lab whose title contains its words. The sections that
+ * explain the query follow the labs, commands, and terms, but start no later than in third place.
  */
 export function groupHitsByKind<Place>(
   hits: readonly SearchHit<Place>[],
@@ -335,6 +339,7 @@ export function groupHitsByKind<Place>(
     if (hit.kind === 'lab' && isNamedBy(hit, query)) return -3
     if (hit.isTermMatch) return -2
     if (isNamedBy(hit, query)) return -1
+    if (hit.kind === 'action' && hit.hasPhrase) return -0.5
     if (hit.kind === 'subject' && !hit.isExact) return 2 * searchDocumentKinds.length
     // A text that has the phrase follows labs, commands, and terms, and precedes guesses.
     const [position, guesses] = [
@@ -345,5 +350,12 @@ export function groupHitsByKind<Place>(
     const offset = exact.has(hit.kind) ? 0 : searchDocumentKinds.length
     return offset + position
   }
-  return matches.toSorted((a, b) => rank(a) - rank(b))
+  const others = matches.filter(({ explains }) => !explains).sort((a, b) => rank(a) - rank(b))
+  const sections = matches.filter(({ explains }) => explains)
+  const lastNameRank = firstKind === 'course' ? -4.5 : searchDocumentKinds.indexOf('term')
+  const names = others.filter((hit) => rank(hit) <= lastNameRank)
+  // The best hit stays first if it is a subject, or if the section is only a partial match.
+  const keepsFirst = others[0]?.isExact && (others[0].kind === 'subject' || !sections[0]?.isExact)
+  const position = Math.min(maxHitsBeforeSections, Math.max(names.length, keepsFirst ? 1 : 0))
+  return others.toSpliced(position, 0, ...sections)
 }

@@ -39,7 +39,7 @@ export const fillerWords = new Set(
   ).split(' '),
 )
 
-const isMeaningful = (word: string): boolean => isSignificant(word) && !fillerWords.has(word)
+export const isMeaningful = (word: string): boolean => isSignificant(word) && !fillerWords.has(word)
 
 /** Returns the phrases below each heading. */
 export function parseSearchPhrases(markdown: string): ReadonlyMap<string, readonly string[]> {
