@@ -22,7 +22,13 @@ export function CodeBlock({ text, language, lineNumbers, markedLines }: CodeBloc
   const columns = roomPx > 0 ? Math.floor(roomPx / characterPx) : Number.POSITIVE_INFINITY
   const lines = useMemo(() => fitCode(text, columns, language), [text, columns, language])
   return (
-    <pre ref={ref} className="code-block" data-numbered={lineNumbers !== undefined}>
+    <pre
+      ref={ref}
+      className="code-block"
+      data-numbered={lineNumbers !== undefined}
+      data-code={text}
+      data-language={language}
+    >
       {lines.map(({ index, tokens, rows }, position) => {
         const line = index === null ? undefined : lineNumbers?.[index]
         const isMarked = line !== undefined && markedLines?.includes(line)

@@ -26,7 +26,7 @@ export function MermaidDiagram(props: { source: string; widthPx?: number }) {
   const isWide = graph !== null && graph.width > widthPx
   if (!graph) {
     const sequence = parseMessageSequence(source)
-    if (sequence) return <SequenceDrawing {...sequence} />
+    if (sequence) return <SequenceDrawing {...sequence} source={source} />
     return (
       <pre>
         <code>{source}</code>
@@ -41,7 +41,12 @@ export function MermaidDiagram(props: { source: string; widthPx?: number }) {
     return label ? `${edge}: ${label}` : edge
   })
   return (
-    <figure className={`figure drawing${isWide ? ' wide' : ''}`} tabIndex={isWide ? 0 : undefined}>
+    <figure
+      className={`figure drawing${isWide ? ' wide' : ''}`}
+      tabIndex={isWide ? 0 : undefined}
+      data-code={source}
+      data-language="mermaid"
+    >
       <svg
         viewBox={`0 0 ${graph.width} ${graph.height}`}
         style={{

@@ -4,7 +4,11 @@ import type { MessageSequence } from './diagram/parse-sequence.ts'
 import './sequence-drawing.css'
 
 /** Draws a sequence on a grid with two columns for each participant, so that labels can wrap. */
-export function SequenceDrawing({ participants, messages }: MessageSequence) {
+export function SequenceDrawing({
+  participants,
+  messages,
+  source,
+}: MessageSequence & { source: string }) {
   const descriptions = messages.map(
     ({ from, to, label }) =>
       `${t('note.diagramEdge', { from: participants[from]!, to: participants[to]! })}: ${label}`,
@@ -13,6 +17,8 @@ export function SequenceDrawing({ participants, messages }: MessageSequence) {
     <div
       className="sequence-drawing"
       role="img"
+      data-code={source}
+      data-language="mermaid"
       aria-label={descriptions.join('. ')}
       style={{ '--count': participants.length } as CSSProperties}
     >

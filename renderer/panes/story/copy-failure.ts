@@ -1,4 +1,4 @@
-/** Copies a failure as Markdown. It loads on demand, because it needs the diff library. */
+/** Copies Markdown, such as a failure's. It loads on demand, because it needs the diff library. */
 import { CredentialReplacer } from '../../../app/analysis/inputs/credential-replacer.ts'
 import { occursIn } from '../../../app/analysis/inputs/value-forms.ts'
 import {
@@ -6,7 +6,10 @@ import {
   formatFailureMarkdown,
 } from '../../../app/analysis/story/format-failure-markdown.ts'
 import { selectInputSettings } from '../../../app/model/protocol/input-settings.ts'
-import { collectPrintedOutput } from '../../../app/model/trace/printed-output.ts'
+import {
+  collectPrintedOutput,
+  type PrintedOutput,
+} from '../../../app/model/trace/printed-output.ts'
 import { removeTerminalCodes } from '../../../app/model/trace/remove-terminal-codes.ts'
 import { formatPatch } from '../../../app/simulation/judging/exercise/format-patch.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -24,17 +27,21 @@ export interface CopiedFailure extends Omit<FailureReport, 'patch' | 'output'> {
 
 const maxOutputLines = 40
 
+export const collectCopiedOutput = (event: number): PrintedOutput =>
+  collectPrintedOutput(runStore.state.reader, null, { maxLines: maxOutputLines, event })
+
 export function copyFailure({ given, edits, event, ...rest }: CopiedFailure): void {
-  const { reader, runRequest } = runStore.state
   const patch = formatPatch(given, edits)
-  const output =
-    event === null ? null : collectPrintedOutput(reader, null, { maxLines: maxOutputLines, event })
-  const replacer = new CredentialReplacer({ isOwn: (it) => occursIn(Object.values(given), it) })
+  const output = event === null ? null : collectCopiedOutput(event)
+  copyMarkdown(formatFailureMarkdown({ ...rest, patch, output }), Object.values(given))
+}
+
+/** Replaces the credentials that do not occur in `givenTexts`, and says that it has copied. */
+export function copyMarkdown(markdown: string, givenTexts: readonly string[]): void {
+  const replacer = new CredentialReplacer({ isOwn: (it) => occursIn(givenTexts, it) })
   // An input that an earlier release stored can have a credential, which the output may repeat.
-  replacer.replaceInInputs(selectInputSettings(runRequest ?? {}).inputs)
-  const text = replacer.replaceInText(
-    removeTerminalCodes(formatFailureMarkdown({ ...rest, patch, output })),
-  )
+  replacer.replaceInInputs(selectInputSettings(runStore.state.runRequest ?? {}).inputs)
+  const text = replacer.replaceInText(removeTerminalCodes(markdown))
   const names = [...replacer.names].join(', ')
   const notice = names === '' ? t('program.copied') : t('story.copiedWithPlaceholders', { names })
   navigator.clipboard.writeText(text).then(() => showNotice(notice), showError)

@@ -9,6 +9,7 @@ import type { EventLink } from '../../../app/content/lesson/resolve-event-link.t
 import type { CourseSummary } from '../../../app/contract/courses.ts'
 import { findSubjectsMetElsewhere } from '../../../app/progress/study/course-path.ts'
 import { selectChapterIncidents } from '../../../app/progress/study/incidents.ts'
+import { getCourseTitle } from '../../../resources/courses/courses.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
 import { useStableCallback } from '../../base/controls/use-stable-callback.ts'
@@ -17,6 +18,7 @@ import { catalogueStore } from '../../base/store/catalog.ts'
 import { codeTabStore, isCodeTabShown } from '../../base/store/code-tab.ts'
 import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { updatePreferences } from '../../base/store/preferences.ts'
+import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import { showAnswer } from '../../panes/lesson/answer-question.ts'
 import { isQuestionUnanswered } from '../../panes/lesson/quiz-answers.ts'
@@ -52,7 +54,7 @@ interface ChapterReaderProps {
 interface ListedNoteProps
   extends Pick<
     ComponentProps<typeof NoteSection>,
-    'note' | 'address' | 'isCurrent' | 'shownLink' | 'metIn'
+    'note' | 'address' | 'isCurrent' | 'shownLink' | 'metIn' | 'onCopy'
   > {
   readonly index: number
   readonly select: (index: number, link?: EventLink) => void
@@ -191,6 +193,11 @@ export function ChapterReader({ course, chapter, lessons, section }: ChapterRead
     setParameter: useStableCallback((index: number, setsParameter: boolean) => {
       select(index, false)
       setCue({ note: notes[index]!, setsParameter })
+    }),
+    onCopy: useStableCallback((element: Element) => {
+      const titles = { course: getCourseTitle(course.id), chapter: chapter.title }
+      const copied = { ...titles, note, notes, element, isRunShown: isReady && cue.note === note }
+      import('./copy-section.ts').then(({ copySection }) => copySection(copied)).catch(showError)
     }),
   }
   const shownLink = cue.link ?? (showsTrace || cue.note.question ? undefined : cue.note.links[0])

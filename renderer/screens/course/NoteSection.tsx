@@ -3,6 +3,7 @@ import { listSqlBlocks } from '../../../app/content/course/list-sql-blocks.ts'
 import type { EventLink } from '../../../app/content/lesson/resolve-event-link.ts'
 import type { ReadNote } from '../../../app/progress/study/course-path.ts'
 import { getCourseTitle } from '../../../resources/courses/courses.ts'
+import { IconButton } from '../../base/controls/Button.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
@@ -39,6 +40,8 @@ interface NoteSectionProps {
   /** Selects the note, and resolves when its lab is open. */
   readonly onOpen: (link?: EventLink) => Promise<void>
   readonly onSetParameter: (isSet: boolean) => void
+  /** Copies the current note, which `element` displays. */
+  readonly onCopy: (element: Element) => void
 }
 
 /** Renders the text of a note and of its lesson. Links select the note before they act. */
@@ -135,6 +138,14 @@ export function NoteSection(props: NoteSectionProps) {
       onClick={({ target }) => (target as Element).closest('a, button') ?? onSelect()}
     >
       <h2 title={t('course.covers', { headings: note.covers.join('; ') })}>{note.title}</h2>
+      {isCurrent && (
+        <IconButton
+          icon="copy"
+          size={14}
+          label={t('story.copy')}
+          onClick={({ currentTarget }) => props.onCopy(currentTarget.parentElement!)}
+        />
+      )}
       {metIn && (
         <p className="note-reference">
           {t.rich('course.met', {
