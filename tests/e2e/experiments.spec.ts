@@ -1,4 +1,5 @@
 /** A learner writes the experiments of the notes, one after another, in one data folder. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { formatCourseUrlHash } from '../../app/content/course/course-url.ts'
@@ -125,6 +126,11 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
   await runWith(halfFix)
   await expect(verdict).toContainText('Still fails')
 
+  const hint = page.locator('.course-note.current .course-try-hint')
+  await expect(hint.getByText('setHealthy')).toBeHidden()
+  await hint.getByText('Hint').click()
+  await expect(hint.getByText('setHealthy')).toBeVisible()
+
   await press('Show the change')
   await press('Run this change')
   await expect(verdict).toContainText('Done')
@@ -143,6 +149,29 @@ test('a draft gets a true verdict, and survives the hint, a reset, and a restart
   await expect(guess(reopened)).toHaveValue('Fewer errors')
   await openExperiment(reopened, 'Why balance load', 'Write it')
   await new AppPageObject(reopened).expectCode(halfFix)
+})
+
+test('a draft and a pass of 0.10.0 open and count after the task has changed', async ({
+  orrery,
+}) => {
+  const sample = path.join(e2eRepositoryRoot, 'tests/compatibility/98abd0a53/experiments.json')
+  const files: Record<string, string> = JSON.parse(readFileSync(sample, 'utf8')).dataFolder
+  for (const [name, text] of Object.entries(files)) {
+    const file = path.join(orrery.dataFolder, name)
+    mkdirSync(path.dirname(file), { recursive: true })
+    writeFileSync(file, text)
+  }
+  const address = '#/courses/cloud-patterns/transactional-outbox?section=the-dual-write-problem'
+  const page = await orrery.open(address, { viewport })
+  const panes = new AppPageObject(page)
+  await openExperiment(page, 'The dual-write problem', 'Write it')
+  await expect(page.locator('.course-note.current')).toContainText('Solved')
+  await panes.expectCode('Replace these two placeholders')
+  await expect(page.locator('.result-verdict')).toHaveText(/^Done/, { timeout: 120_000 })
+
+  await page.locator('.excerpt-head').getByRole('button', { name: 'Reset' }).click()
+  await panes.expectCode('Shipping never hears of this order')
+  await expect(page.locator('.course-note.current')).toContainText('Solved')
 })
 
 test('a forgotten await is not done, and an expected failure is explained', async ({ orrery }) => {
@@ -193,7 +222,7 @@ test('an answer that fails in another scenario is not done', async ({ orrery }) 
   await openExperiment(page, 'Autoscaling', 'Write it')
   await page.keyboard.press('End')
   await page.keyboard.press('Shift+Home')
-  await page.keyboard.insertText('const highest = Math.min(...recommendations)')
+  await page.keyboard.insertText('const size = Math.min(...recommendations)')
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.locator('.result-verdict')).toHaveText(/^Not done yet/)
   await expect(page.locator('.result-row', { hasText: 'Show it' })).toBeVisible()

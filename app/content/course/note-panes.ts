@@ -43,8 +43,12 @@
  * - `write`: The lines of the suggested code that the learner writes, as `file="…" from="…"` with
  *   an optional `to` or `lines`. Select about ten at most. A `build` without it offers only its
  *   diff.
- * - `todo`, `stub`: The comment that says what to write, and the code that runs until then.
+ * - `todo`, `stub`: The comment that states the goal, and the code that runs until it is reached.
  *   Repeat them for further lines. Without `write`, the comment precedes the line that `-` changes.
+ * - `above`: Optional, and only without `write`. The start of an earlier line that the comment
+ *   precedes instead, if finding the line to change is part of the task.
+ * - `hide`: Optional. The start of a comment that the draft omits, because it tells the answer.
+ * - `hint`: Markdown that says what to write. The learner sees it only on request.
  */
 import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
 import {
@@ -120,7 +124,7 @@ export interface NotePanes {
 }
 
 const excerptKeys = ['file', 'from', 'to', 'lines', 'mark']
-const gapKeys = ['write', 'todo', 'stub']
+const gapKeys = ['write', 'todo', 'stub', 'above', 'hide', 'hint']
 const editKeys = [
   'try',
   'in',
@@ -157,7 +161,8 @@ function readEntries(text: string): Map<string, string[]> | string {
 function readGap(entries: ReadonlyMap<string, string[]>): CodeGap | undefined {
   const [task, [settings] = []] = [entries.get('todo'), entries.get('write')]
   const lines = settings ? parseBlockSettings(` ${settings}`) : undefined
-  return task && { lines, task, stub: entries.get('stub') ?? [] }
+  const [above, hidden, hint] = ['above', 'hide', 'hint'].map((key) => entries.get(key)?.[0])
+  return task && { lines, task, stub: entries.get('stub') ?? [], above, hidden, hint }
 }
 
 /** The run validates the fields of the fault. */
@@ -187,11 +192,12 @@ export function parseNotePanes(text: string): NotePanes | string {
   const missing = ['file', 'from', 'mark', 'request']
     .concat(hasSuggestion ? ['try', 'result', 'expect'] : [], hasEdit && !get('build') ? ['-'] : [])
     .concat(
-      get('write') ? ['todo'] : [],
+      gapKeys.some((key) => entries.has(key)) ? ['todo'] : [],
       get('stub') || (get('todo') && get('build')) ? ['write'] : [],
     )
     .find((key) => !get(key))
   if (missing !== undefined) return `The block needs a line that starts with "${missing}".`
+  if (get('write') && get('above')) return 'Use either "write" or "above", but not both.'
   const [knob, value = ''] = get('slider')?.split('=') ?? []
   if (knob !== undefined && value === '')
     return `Write the slider as "${knob}=VALUE", with a value that changes the run.`

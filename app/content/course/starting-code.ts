@@ -7,10 +7,16 @@ import { type CodeExcerptSettings, findCodeExcerpt } from '../lesson/code-excerp
 export interface CodeGap {
   /** Selects the lines of the suggested code to remove. Without it, the note's own code is used. */
   readonly lines: CodeExcerptSettings | undefined
-  /** The paragraphs of the comment that says what to write. */
+  /** The paragraphs of the comment that states the goal. */
   readonly task: readonly string[]
   /** The code that replaces the removed lines. */
   readonly stub: readonly string[]
+  /** The start of the line that the comment precedes, instead of the first line that changes. */
+  readonly above: string | undefined
+  /** The start of a comment that the draft omits, because it tells the answer. */
+  readonly hidden: string | undefined
+  /** Markdown that says what to write. */
+  readonly hint: string | undefined
 }
 
 export interface StartingCode {
@@ -21,6 +27,7 @@ export interface StartingCode {
   readonly line: number
 }
 
+const taskLabel = 'Your turn:'
 const maxStatementLines = 12
 /** A longer comment would wrap in the editor next to a note in a small window. */
 const commentColumns = 72
@@ -28,7 +35,7 @@ const commentColumns = 72
 function formatTask(task: readonly string[], indentation: string): string[] {
   const row = new RegExp(`\\S.{0,${commentColumns - indentation.length - 4}}(?= |$)|\\S+`, 'g')
   return task
-    .flatMap((text, index) => (index === 0 ? `Your turn: ${text}` : text).match(row) ?? [])
+    .flatMap((text, index) => (index === 0 ? `${taskLabel} ${text}` : text).match(row) ?? [])
     .map((text) => `${indentation}// ${text}`)
 }
 
@@ -49,14 +56,49 @@ export function createStartingCode(
   original: LabFileMap,
   suggested: LabFileMap,
 ): StartingCode | string | null {
-  if (gap?.lines === undefined) {
-    if ('variant' in change) return null
-    const place = findFirstChange(original, suggested)
-    if (gap === undefined) return { code: {}, ...place }
-    return replaceLines(original, { code: {}, ...place }, 0, gap.task, [])
+  if (gap?.lines === undefined && 'variant' in change) return null
+  if (gap === undefined) return { code: {}, ...findFirstChange(original, suggested) }
+  const start = gap.lines
+    ? removeSolution(gap.lines, gap, original, suggested)
+    : markPlace(gap, original, suggested)
+  return typeof start === 'string' || !gap.hidden ? start : removeComment(start, gap.hidden)
+}
+
+function markPlace(
+  { above, task }: CodeGap,
+  original: LabFileMap,
+  suggested: LabFileMap,
+): StartingCode | string {
+  const { file, line } = findFirstChange(original, suggested)
+  const excerpt = above ? findCodeExcerpt({ file, from: above }, original) : { firstLine: line }
+  if (typeof excerpt === 'string') return `In "above": ${excerpt}`
+  return replaceLines(original, { code: {}, file, line: excerpt.firstLine }, 0, task, [])
+}
+
+function removeComment({ code, file, line }: StartingCode, from: string): StartingCode | string {
+  const excerpt = findCodeExcerpt({ file, from }, code)
+  if (typeof excerpt === 'string') return `In "hide": ${excerpt}`
+  // The goal can follow the comment directly.
+  const count = excerpt.text
+    .split('\n')
+    .findIndex((text) => !text.startsWith('//') || text.includes(taskLabel))
+  if (count < 1) return 'In "hide": Name a comment that starts with // and precedes a statement.'
+  const lines = code[file]!.split('\n').toSpliced(excerpt.firstLine - 1, count)
+  return {
+    code: { ...code, [file]: lines.join('\n') },
+    file,
+    line: excerpt.firstLine < line ? line - count : line,
   }
+}
+
+function removeSolution(
+  settings: CodeExcerptSettings,
+  gap: CodeGap,
+  original: LabFileMap,
+  suggested: LabFileMap,
+): StartingCode | string {
   const files = { ...original, ...suggested }
-  const excerpt = findCodeExcerpt(gap.lines, files)
+  const excerpt = findCodeExcerpt(settings, files)
   if (typeof excerpt === 'string') return `In "write": ${excerpt}`
   const count = excerpt.text.split('\n').filter((line) => /^(?!\s*\/\/).*\w/.test(line)).length
   if (count > maxStatementLines)

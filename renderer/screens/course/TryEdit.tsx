@@ -97,6 +97,14 @@ export function TryEdit(props: {
           <Guess noteId={noteId} />
         )}
       </div>
+      {suggestion.gap?.hint && (
+        <details className="course-try-hint">
+          <summary>{t('tryIt.hint')}</summary>
+          <p>
+            <MarkdownText markdown={suggestion.gap.hint} />
+          </p>
+        </details>
+      )}
     </div>
   )
 }

@@ -25,6 +25,8 @@ export const cloudPatternAnswers: ExperimentAnswers = {
   'load-balancing/implementation-techniques': [
     wrong('takes one order', 'prefetch(50)', 'prefetch(1)'),
     wrong('takes only two orders', 'prefetch(50)', 'prefetch(2)'),
+    correct('removes the limit', 'prefetch(50)', 'prefetch(0)'),
+    correct('sets no limit', 'await channel.prefetch(50)', ''),
   ],
   'load-balancing/autoscaling': [
     wrong('uses the lowest one', 'Math.max(...recommendations)', 'Math.min(...recommendations)'),
@@ -70,6 +72,11 @@ export const cloudPatternAnswers: ExperimentAnswers = {
     wrong('waits for 15 ms', 'timeout(150)', 'timeout(15)'),
     wrong('waits for 100 ms', 'timeout(150)', 'timeout(100)'),
     wrong('waits for 1,500 ms', 'timeout(150)', 'timeout(1500)'),
+    correct(
+      'races each call against a timer',
+      'requestQuote(vendor, query, AbortSignal.timeout(150))',
+      'Promise.race([requestQuote(vendor, query), new Promise((_, reject) => setTimeout(reject, 150))])',
+    ),
   ],
   'orchestration/the-orchestrator': [
     wrong(
@@ -157,6 +164,11 @@ export const cloudPatternAnswers: ExperimentAnswers = {
       /ifRejected: 'release'([\s\S]*)next: 'cancelOrder' },/,
       "ifRejected: 'cancelFirst'$1next: 'rejected' },\ncancelFirst: { url: ORDER_URL + '/cancel', next: 'release' },",
     ),
+    correct(
+      'chooses other names',
+      /ifRejected: 'cancelOrder'([\s\S]*)ifRejected: 'cancelOrder'([\s\S]*)ifRejected: 'release'([\s\S]*)release: \{(.*)'cancelOrder' \},\n\s*cancelOrder:/,
+      "ifRejected: 'cancel'$1ifRejected: 'cancel'$2ifRejected: 'releaseHold'$3releaseHold: {$4'cancel' },\ncancel:",
+    ),
   ],
   'sagas/example-selling-tickets': [
     wrong('reverses the condition', 'rows.length > 0', 'rows.length === 0'),
@@ -174,12 +186,28 @@ export const cloudPatternAnswers: ExperimentAnswers = {
     wrong('stores only the ID', '[{ id, item, quantity }]', '[{ id }]'),
     wrong('omits the quantity', '[{ id, item, quantity }]', '[{ id, item }]'),
     wrong('uses another topic', "values ('order.created'", "values ('order'"),
+    wrong(
+      'commits the rows separately',
+      'await transaction(async (client) => {',
+      'await ((work) => work(pool))(async (client) => {',
+    ),
+    wrong(
+      'inserts the event outside the transaction',
+      /client(\.query\(\s*`insert into outbox)/,
+      'pool$1',
+    ),
+    correct(
+      'inserts both rows with one statement',
+      /await transaction\([\s\S]*?\n {2}\}\)/,
+      "await pool.query(`with stored as (insert into orders values ($$1, $$2, $$3) returning *) insert into outbox (topic, payload) select 'order.created', to_jsonb(stored) from stored`, [id, item, quantity])",
+    ),
   ],
   'materialized-views/store-the-result-of-a-query': [
     wrong('never refreshes', refreshTimer, ''),
     wrong('refreshes once', 'setInterval(() => pool', 'setTimeout(() => pool'),
     wrong('refreshes every 5 s', 'error), 500)', 'error), 5000)'),
     wrong('keeps the ordinary view', 'create materialized view', 'create view'),
+    correct('refreshes every 250 ms', 'error), 500)', 'error), 250)'),
   ],
   'cqrs/commands-and-queries': [
     wrong('reads the other orders', 'reviews where order_id = $1', 'reviews where order_id <> $$1'),
@@ -225,8 +253,10 @@ export const cloudPatternAnswers: ExperimentAnswers = {
   ],
   'orchestration/implementation-considerations': [
     wrong('also stops starting workflows', 'void run(created.rows[0])', ''),
+    correct('never polls', 'void poll()', ''),
   ],
   'transactional-outbox/three-problems-and-their-solutions': [
     wrong('skips every message', /await client\.query\(\s*`insert into shipments/, 'return\n$&'),
+    correct('stores no message ID', /const inserted = await[\s\S]*?\],\n\s*\)/, ''),
   ],
 }

@@ -13,6 +13,7 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'introduction/levels-of-abstraction': [
     wrong('negates the test', wordTest, '/[^\\w\\s]/.test(text)'),
     wrong('accepts any text', wordTest, 'true'),
+    correct('looks for another character', '!/^[\\w\\s]*$/', '/[^\\w\\s]/'),
   ],
   'requirements/non-functional-requirements': tasks.serverCount,
   'performance/response-time-distribution': [
@@ -23,6 +24,8 @@ export const largeScaleAnswers: ExperimentAnswers = {
     wrong('hedges immediately', hedgeDelay, 'return 0'),
     wrong('hedges after 400 ms', hedgeDelay, 'return 400'),
     correct('uses the number', hedgeDelay, 'return 40'),
+    correct('hedges after 35 ms', /return knob\('hedgeMs'\).*/, 'return 35'),
+    correct('hedges after 100 ms', /return knob\('hedgeMs'\).*/, 'return 100'),
   ],
   'performance/throughput': [
     wrong('changes one side', arrivals, '$1current.received - previous.completed'),
@@ -55,10 +58,16 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'availability/types-of-redundancy': [
     wrong('reverses the condition', '!isRetryable(error)', 'isRetryable(error)'),
     wrong('retries every error', '!isRetryable(error) || ', ''),
+    correct('makes three attempts', "knob('attempts')", '3'),
   ],
   'availability/failure-detection': [
     wrong('accepts only old terms', 'where term = $3', 'where term <> $$3'),
     wrong('has no condition', 'term from leadership where term = $3', '$$3 from leadership'),
+    correct(
+      'locks in a subquery',
+      /select \$1, \$2, term from.*/,
+      'select $$1, $$2, $$3 where exists (select from leadership where term = $$3 for share)',
+    ),
   ],
   'availability/failure-recovery': [
     wrong('never takes a leader', "current.leader !== ''", "current.leader === ''"),
@@ -78,6 +87,8 @@ export const largeScaleAnswers: ExperimentAnswers = {
     wrong('returns unfinished jobs', 'if (isFinished(job))', 'if (!isFinished(job))'),
     wrong('does not wait', "await sleep(knob('askMs'))", 'await sleep(5)'),
     correct('uses the number', "await sleep(knob('askMs'))", 'await sleep(5_000)'),
+    correct('polls every 10 s', "sleep(knob('askMs'))", 'sleep(10_000)'),
+    wrong('polls every second', "sleep(knob('askMs'))", 'sleep(1_000)'),
   ],
   'apis/remote-procedure-calls': tasks.protoFields,
   'apis/when-to-use-rpc': [
@@ -116,11 +127,15 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'building-blocks/what-a-broker-improves': [
     wrong('uses seconds', 'expiration: 600_000', 'expiration: 600'),
     wrong('uses ten hours', 'expiration: 600_000', 'expiration: 36_000_000'),
+    correct('uses one minute', '600_000', '60_000'),
+    correct('uses a quarter of an hour, as text', '600_000', "'900000'"),
   ],
   'building-blocks/message-broker-products': tasks.partitionKey,
   'building-blocks/why-distance-matters': [
     wrong('forbids a shared cache', "'public, max-age=3'", "'private, max-age=3'"),
     wrong('has no lifetime', "'public, max-age=3'", "'public'"),
+    correct('states only the lifetime', "'public, max-age=3'", "'max-age=3'"),
+    wrong('keeps the logo for a minute', "max-age=3'", "max-age=60'"),
   ],
   'building-blocks/cdn-providers': [
     wrong('keeps nothing', 'maxAge = 1', 'maxAge = 0'),
@@ -139,14 +154,21 @@ export const largeScaleAnswers: ExperimentAnswers = {
     wrong('sells only if none is left', 'seats > 0 returning', 'seats <= 0 returning'),
     wrong('has no condition', ' and seats > 0 returning', ' returning'),
     wrong('keeps the last seat', 'seats > 0 returning', 'seats > 1 returning'),
+    correct(
+      'locks the row that it reads',
+      /'update shows set seats = seats - 1[\s\S]*?return null/,
+      "'select seats from shows where id = $$1 for update', [show])\nif (!rows[0]?.seats) return null\nrows[0].seats -= 1\nawait tx.query('update shows set seats = $$1 where id = $$2', [rows[0].seats, show])",
+    ),
   ],
   'data-storage/document-stores': [
     wrong('reads another field', "body ->> 'id' = $1", "body ->> 'name' = $$1"),
     wrong('finds the other documents', "body ->> 'id' = $1", "body ->> 'id' <> $$1"),
+    correct('compares numbers', "body ->> 'id' = $1", "(body ->> 'id')::integer = $$1"),
   ],
   'data-storage/indexing': [
     wrong('indexes another column', 'on sales (customer_id)', 'on sales (product_id)'),
     wrong('indexes the key', 'on sales (customer_id)', 'on sales (id)'),
+    correct('names no index', 'index sales_customer on', 'index on'),
   ],
   'data-storage/replication': [
     wrong('waits for all followers', 'Promise.any(followers', 'Promise.all(followers'),
@@ -269,6 +291,11 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'reliability/transactional-outbox': [
     wrong('stores only the ID', '[{ id, item, quantity }]', '[{ id }]'),
     wrong('uses another topic', "values ('order.created'", "values ('order'"),
+    wrong(
+      'commits the rows separately',
+      'await transaction(async (client) => {',
+      'await ((work) => work(pool))(async (client) => {',
+    ),
   ],
   'deployment/rolling-deployment': [
     wrong('reads the new column', "'select name from", "'select full_name as name from"),
@@ -280,6 +307,8 @@ export const largeScaleAnswers: ExperimentAnswers = {
     wrong('selects the others', '% 100 < percent', '% 100 >= percent'),
     wrong('omits the user', cohort, 'hash(key) % 100'),
     wrong('has no bucket', cohort, "hash(key + ':' + user)"),
+    correct('joins without a separator', cohort, 'hash(key + user) % 100'),
+    wrong('omits the key', cohort, 'hash(user) % 100'),
   ],
   'deployment/chaos-engineering': [
     wrong('tries two servers', 'slice(0, maxAttempts)', 'slice(0, 2)'),
@@ -293,10 +322,12 @@ export const largeScaleAnswers: ExperimentAnswers = {
   'other-patterns/sidecars': [
     wrong('sends no lines', '{ source, lines }, {', '{ source, lines: [] }, {'),
     wrong('omits the source', '{ source, lines }, {', '{ lines }, {'),
+    correct('waits for five seconds', 'timeoutMs: 400', 'timeoutMs: 5_000'),
   ],
   'other-patterns/ambassadors': [
     wrong('discards the map', 'owners = await call', 'await call'),
     wrong('uses another fixed list', /owners = await call.*/, "owners = ['shard#2', 'shard#1']"),
+    correct('sets no timeout', ', { timeoutMs: 200 }', ''),
   ],
   'other-patterns/backends-for-frontends': tasks.mobileRequest,
   'other-patterns/bff-or-graphql': [

@@ -56,6 +56,7 @@ export const microservicesAnswers: ExperimentAnswers = {
   'messaging/one-receiver-or-several': [
     wrong('does not bind the queue', /await channel.bindQueue\('emails'.*/, ''),
     wrong('consumes the old queue', "consume('emails'", "consume('orders'"),
+    correct('chooses another name', /'emails'/g, "'notifications'"),
   ],
   'messaging/kafka-topics-and-partitions': tasks.partitionKey,
   'messaging/kafka-the-cluster': [wrong('waits for nothing', "'all' = 'all'", "'all' = '0'")],
@@ -93,6 +94,7 @@ export const microservicesAnswers: ExperimentAnswers = {
   'data-management/cassandra': [
     wrong('omits the date', cassandraKeys, "['sensor'],\nclusteringKey: ['at']"),
     wrong('swaps the keys', cassandraKeys, "['at'],\nclusteringKey: ['sensor', 'date']"),
+    correct('puts the date first', "['sensor', 'date']", "['date', 'sensor']"),
   ],
   'queries/cqrs-and-its-synchronization': tasks.commandQuery,
   'queries/event-sourcing': tasks.pastState,

@@ -48,6 +48,7 @@ export const hashRing = [
 export const singleSeller = [
   wrong('sells in the east', 'if (isLeader) return sell', 'if (!isLeader) return sell'),
   wrong('forwards nothing', /return call\(leader, 'buy'.*/, "throw new Error('No leader')"),
+  wrong('forwards only the purchases', 'if (isLeader) return readStock()', 'return readStock()'),
 ]
 
 export const catalogPrice = [
