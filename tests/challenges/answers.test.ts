@@ -25,6 +25,11 @@ for (const challenge of challenges.filter(({ id, library }) => getAnswerPath(id)
       expect(verdicts).toEqual(expected)
     })
 
+    test('has no option that refers to the others, because they are shuffled', () => {
+      const markdown = challenge.library[getAnswerPath(challenge.id)]!
+      expect(markdown.match(/^> - (Both \{|Do both|The same\b|Do the same|Neither).*/gm)).toBeNull()
+    })
+
     test('measures only boards that it shows', () => {
       const shown = verdicts.map(({ board }) => board)
       expect(measurements.length).toBeGreaterThan(0)
@@ -97,8 +102,8 @@ describe('the syntax', () => {
         requirements: [],
       } as never as DesignVerdict)
     }
-    expect(list(1200, 0.43)).toEqual([])
-    expect(list(1201, 0.5)).toHaveLength(2)
+    expect(list(1200, 0.42)).toEqual([])
+    expect(list(1201, 0.44)).toHaveLength(2)
     expect(list(1200, 0.4, 'cache')).toEqual([expect.stringContaining('measured nothing')])
   })
 })

@@ -71,7 +71,7 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Name
       const outcomes = listOutcomes(verdict)
       expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
       const stated = measurements.filter(({ board }) => name === `board-${board}`)
-      expect(listWrongNumbers(stated, verdict)).toEqual([])
+      expect(listWrongNumbers(stated, verdict, isSubmitted(item))).toEqual([])
       // A wrong board can overfill a cache, but any other warning is a defect of the generator.
       const warnings = verdict.warnings?.filter(({ message }) => !fails || !/evicted/.test(message))
       if (name === `stage-${stage}` || item.board) expect(warnings ?? []).toEqual([])
