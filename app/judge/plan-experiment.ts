@@ -15,6 +15,7 @@ import type { ChartDefinition } from '../analysis/charts/chart-definition.ts'
 import { measureQuantity, nameTotal, type Quantity } from '../analysis/compare/measure-quantity.ts'
 import { findNewException, isProgrammingError } from '../analysis/compare/new-exception.ts'
 import { type ChangedTotal, listTotals, nameChange } from '../analysis/compare/outcome-changes.ts'
+import { listUnhandledOperations } from '../analysis/compare/unhandled-requests.ts'
 import type { FurtherRun, NoteSuggestion } from '../content/course/note-panes.ts'
 import { containsName } from '../model/lab/name-uses.ts'
 import type { ReplacedName } from '../model/lab/replaced-names.ts'
@@ -96,7 +97,11 @@ function listErrors({ suggested, attempt }: Omit<ExperimentRuns, 'original'>): S
   const isMistake = caught && isProgrammingError(caught.message)
   const error = uncaught ?? (isMistake ? caught : undefined)
   if (error) return [{ kind: 'error', message: error.message }]
-  const broken = listBrokenRules('experiment', attempt.result, suggested.result)
+  const toRuledRun = ({ result, trace }: JudgedRun) => ({
+    ...result,
+    unhandled: listUnhandledOperations(trace),
+  })
+  const broken = listBrokenRules('experiment', toRuledRun(attempt), toRuledRun(suggested))
   return broken.map((rule) => ({ kind: 'check', check: toFailedCheck(rule) }))
 }
 

@@ -4,11 +4,13 @@
  */
 
 import type { DesignRun } from '../design/challenge/design-run.ts'
+import { listOperationOutcomes } from '../design/challenge/list-operation-outcomes.ts'
 import { objectiveIds } from '../design/challenge/list-requirements.ts'
 import type { RequirementResult } from '../design/challenge/verdict-types.ts'
 import { planTest } from '../design/model/compile-model.ts'
 import {
   createExplainer,
+  explainIdlePromise,
   findBreach,
   findGap,
   type Outcome,
@@ -16,6 +18,7 @@ import {
 import { listGaps } from '../design/model/list-gaps.ts'
 import type { ModelPromise } from '../design/model/model-promises.ts'
 import type { ModelTrial } from '../design/model/plan-trials.ts'
+import type { WorkloadPlan } from '../design/model/plan-types.ts'
 import type {
   ModelTestRequest,
   ModelTestResult,
@@ -56,7 +59,7 @@ function* planOwnDesign(
   }
   const outcomes = yield* mapSteps(planInOrder(plans, recordOutcome), (step) => ({
     ...step,
-    held: listHeldPromises(offered, finished),
+    held: listHeldPromises(plan, offered, finished),
   }))
   const error = outcomes.find(hasError)?.verdict.error
   const explain = createExplainer(plan, promises, drawn)
@@ -65,7 +68,10 @@ function* planOwnDesign(
     const probes = countProbes(promise, outcomes)
     const broken = isOff ? undefined : findBreach(promise, outcomes, explain)
     if (broken) return { id, name, status: 'broken', probes, ...broken }
-    const reason = untested.get(id) ?? (error && 'The design did not run to the end.')
+    const reason =
+      untested.get(id) ??
+      (error && 'The design did not run to the end.') ??
+      explainIdlePromise(plan, promise, outcomes, drawn === undefined)
     const gap = reason ? { reason } : findGap(request.challenge, promise, outcomes, probes)
     return { id, name, status: gap ? 'untested' : 'held', probes, ...gap }
   })
@@ -96,11 +102,13 @@ function* planTrial({ challenge, files }: ModelTestRequest, item: ModelTrial): D
   const addTitle = (step: PlanStep<RunSpec>) => ({ ...step, title: item.trial.title })
   const { verdict, decisive, requests } = yield* mapSteps(planDesign(request, true), addTitle)
   const isKept = !verdict.passed || item.id === 'normal'
-  return { ...item, verdict, requests, run: isKept ? decisive : undefined }
+  const operations = decisive ? listOperationOutcomes(decisive) : new Map<string, boolean>()
+  return { ...item, verdict, requests, operations, run: isKept ? decisive : undefined }
 }
 
 /** Returns the names of the promises that a probe has tested and that no failure can concern. */
 function listHeldPromises(
+  plan: WorkloadPlan,
   promises: readonly ModelPromise[],
   outcomes: readonly Outcome[],
 ): string[] {
@@ -111,8 +119,10 @@ function listHeldPromises(
       const isOwn = (item: RequirementResult) => id === 'zone' || objectiveIds.includes(item.id)
       return failed.some((item) => item.id === id || (objective === id && isOwn(item)))
     })
+  const isUntested = (item: ModelPromise) =>
+    countProbes(item, outcomes) === 0 || explainIdlePromise(plan, item, outcomes, false)
   // The promises of two operations can have the same name.
-  const open = promises.filter((item) => isDoubted(item) || countProbes(item, outcomes) === 0)
+  const open = promises.filter((item) => isDoubted(item) || isUntested(item))
   return promises.map(({ name }) => name).filter((name) => !open.some((it) => it.name === name))
 }
 

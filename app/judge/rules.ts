@@ -3,6 +3,7 @@
  * to {@link listBrokenRules}, so a rule that is added here applies to all judges that it does not
  * exempt.
  */
+import type { UnhandledOperation } from '../analysis/compare/unhandled-requests.ts'
 import type { CheckResult, RunResult } from '../model/protocol/run-types.ts'
 import { hasCrashedInstance } from '../simulation/engine/service-error-collector.ts'
 import type { RequestTally } from '../simulation/judging/exercise/failed-requests.ts'
@@ -18,6 +19,7 @@ export type JudgeKind = 'exercise' | 'experiment' | 'design' | 'program'
 export interface RuledRun extends Pick<RunResult, 'checks' | 'uncaught' | 'idleFaults'> {
   /** Absent if the exercise does not limit failed requests. */
   readonly requests?: RequestTally | undefined
+  readonly unhandled?: readonly UnhandledOperation[] | undefined
 }
 
 type Violation = Pick<ExerciseFailure, 'because' | 'event'>
@@ -57,6 +59,24 @@ const rules: readonly Rule[] = [
       if (!requests || (reference?.idleFaults.length ?? 0) > idleFaults.length) return null
       if (reference === undefined) return compareFailedRequests(requests, flawless)
       return reference.requests ? compareFailedRequests(requests, reference.requests) : null
+    },
+  },
+  {
+    // Most checks hold if the operation that they observe never runs, and a rare operation can fail
+    // every time within the tolerance for failed requests.
+    id: 'missing-handlers',
+    name: 'Every operation has a handler',
+    exempts: {
+      design: 'It reports the requirements of such an operation as not checked.',
+      program: 'Orrery cannot see the handlers of a program.',
+    },
+    find({ unhandled = [] }, reference) {
+      const missing = unhandled.find(
+        ({ method }) => !reference?.unhandled?.some((other) => other.method === method),
+      )
+      if (missing === undefined) return null
+      const because = `The operation ${missing.method} never ran: ${missing.message}`
+      return { because, event: missing.event }
     },
   },
   {

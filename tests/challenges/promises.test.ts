@@ -1,6 +1,7 @@
 /** The probes decide a promise by themselves, without any invariant of the challenge. */
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { getStartingDesign } from '../../app/design/challenge/challenge-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createCaseJudge } from './design-cases.ts'
@@ -23,4 +24,18 @@ test('reports each promise as held, broken, or untested', { timeout: 300_000 }, 
     { id: 'payment-deadline', status: 'broken', reason: expect.stringContaining('a commit') },
     { id: 'found-offers', status: 'untested', reason: 'None of these scenarios probes it.' },
   ])
+})
+
+test('no invariant passes while its operations always fail', { timeout: 300_000 }, async () => {
+  const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
+  const bank = challenges.find(({ id }) => id === 'bank')!
+  const item = { name: 'starter', base: 1, stage: 1, files: getStartingDesign(bank) }
+  const { requirements } = await judge(bank, item, 1)
+  const listIds = (wanted: string) =>
+    requirements.flatMap((it) => (it.status === wanted ? it.id : []))
+  expect(listIds('failed')).toContain('availability')
+  expect(listIds('passed')).toEqual(['budget'])
+  expect(requirements.find(({ status }) => status === 'not-evaluated')!.reason).toMatch(
+    /^No `\w+` request succeeded/,
+  )
 })

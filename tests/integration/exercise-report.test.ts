@@ -104,6 +104,16 @@ test('attributes a failure to a constraint, or else to its check', async () => {
   expect([states.length, constraints[1]!.state]).toEqual([2, 'failed'])
 })
 
+test('no requirement holds if its operation has no handler', async () => {
+  const lab = createPaymentLab("skip: { failedRequests: 'The shop may refuse orders.' }")
+  const grade = async (shop: string) =>
+    (await supervisor.grade({ lab, exercise: 'charge', code: { 'shop.ts': shop } }).done).verdict
+  const { failed, trials } = await grade(createShop(chargeOrder).replace("'buy'", "'purchase'"))
+  expect(failed!.because).toMatch(/^The operation buy never ran: shop has no handler 'buy'/)
+  expect(trials!.map(({ state }) => state)).not.toContain('passed')
+  expect((await grade(createShop("throw new Error('refused')"))).solved).toBe(true)
+})
+
 test.each([
   ['order.card.id', /^TypeError: Cannot read/],
   [`try { order.card.id; ${chargeOrder} } catch (error) {}`, /^TypeError.*caught/],

@@ -182,3 +182,18 @@ test('in an experiment, only a race that the suggested code lacks counts', async
   expect(await judge(sellAtomically, `return call('roll', 'advance')`)).toEqual([])
   expect(await judge(racy, `await sleep(1)\n${racy}`)).toEqual([])
 })
+
+test('an experiment is not done if its operation has no handler', async () => {
+  // The original fails so often that the tolerance covers the failure of every request.
+  const { lab, ...run } = createTicketSpec("if (sold++ < 2) throw new Error('busy')\nreturn 0")
+  const description = (await supervisor.describe(lab)).lab!
+  const runner = { run: createCachedLessonRunner(supervisor, lab, true, true) }
+  // An error in the suggested code keeps the other errors from deciding the verdict.
+  const suggested = createBooth(`await call('roll', 'absent').catch(() => {})\n${sellAtomically}`)
+  const edit = { expected: ['sales-are-correct passes'], furtherRuns: [] }
+  const located = { panes: { edit }, charts: [], code: { 'booth.ts': suggested } } as never
+  const code = { 'booth.ts': suggested.replace("'sell'", "'sale'") }
+  expect(await listReasonsNotDone(code, located, run, description, lab.files, runner)).toEqual([
+    'missing-handlers fails',
+  ])
+})

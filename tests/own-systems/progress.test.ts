@@ -4,6 +4,7 @@ import { prepareModelTest } from '../../app/design/model/prepare-test.ts'
 import { testModel } from '../../app/judge/plan-own-design.ts'
 import type { JudgeProgress } from '../../app/model/protocol/task-types.ts'
 import { createBoardTester, library } from './board-tester.ts'
+import { buildBoard, designs } from './prompt-designs.ts'
 
 test('a promise has held so far until it breaks', { timeout: 120_000 }, async () => {
   const { run, close } = createBoardTester()
@@ -19,4 +20,20 @@ test('a promise has held so far until it breaks', { timeout: 120_000 }, async ()
   expect(progress[0]!.held).toEqual([])
   expect(held).not.toContain(broken[0])
   expect(held).toContain(promises.find(({ id }) => id === 'normal')!.name)
+})
+
+test('a rule never holds if the code lacks its operation', { timeout: 120_000 }, async () => {
+  const { run, close } = createBoardTester()
+  onTestFinished(close)
+  const prepared = prepareModelTest(library, buildBoard('clicks', designs.clicks))
+  const source = prepared.files['api.ts']!.replace("handle('click'", "handle('earlierName'")
+  const files = { ...prepared.files, 'api.ts': source }
+  const request = { ...prepared, files, drawn: undefined, trials: ['races', 'normal', 'peak'] }
+  const progress: JudgeProgress[] = []
+  const { promises } = await testModel(request, { run, onProgress: (it) => progress.push(it) })
+  const rule = promises.find(({ id }) => id === 'r1')!
+  expect(rule.probes).toBeGreaterThan(0)
+  expect(rule.status).toBe('untested')
+  expect(rule.reason).toMatch(/^No `click` request succeeded\. Your code needs a handler/)
+  expect(progress.flatMap(({ held }) => held)).not.toContain(rule.name)
 })

@@ -16,6 +16,11 @@ import {
   findPromisedMs,
   hasHandlerError,
 } from './explain-failure.ts'
+import {
+  describeFailingOperation,
+  listFailingOperations,
+  listOperationOutcomes,
+} from './list-operation-outcomes.ts'
 import { listPromiseResults } from './list-promises.ts'
 import {
   createBudgetRequirement,
@@ -68,7 +73,8 @@ export function collectFindings(
     } else {
       usage.push({ trial, ...measureResourceUsage(last.report, design.system) })
       const results = own.map(({ report, faults }) => ({ ...report.result, faults }))
-      requirements.push(...listTrialRequirements(spec, trial, results, bottleneck, overload))
+      const judged = listTrialRequirements(spec, trial, results, bottleneck, overload)
+      requirements.push(...(last === failed ? withdrawIdlePasses(judged, own) : judged))
     }
   }
   const warnings = listWarnings(runs)
@@ -90,6 +96,24 @@ export function collectFindings(
     runs: runs.length,
     ...(error && { error }),
   }
+}
+
+/**
+ * An invariant holds trivially if an operation never succeeds. It does not say which operations it
+ * observes, so none of the trial's invariants counts as passed.
+ */
+function withdrawIdlePasses(
+  requirements: RequirementResult[],
+  runs: readonly JudgedRun[],
+): RequirementResult[] {
+  const [operation] = listFailingOperations(runs.map(listOperationOutcomes))
+  if (operation === undefined) return requirements
+  const reason = describeFailingOperation(operation)
+  return requirements.map((item) =>
+    item.status === 'passed' && item.id !== 'availability' && item.id !== 'latency'
+      ? { ...item, status: 'not-evaluated', measured: null, limit: null, reason }
+      : item,
+  )
 }
 
 function diagnose(run: JudgedRun): {

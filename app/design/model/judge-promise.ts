@@ -2,6 +2,11 @@
 import type { Challenge } from '../challenge/challenge-library.ts'
 import type { Machine } from '../challenge/challenge-types.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
+import {
+  describeFailingOperation,
+  listFailingOperations,
+  type OperationOutcomes,
+} from '../challenge/list-operation-outcomes.ts'
 import { objectiveIds } from '../challenge/list-requirements.ts'
 import type { DesignVerdict, RequirementResult } from '../challenge/verdict-types.ts'
 import type { BoardDesign } from '../diagnosis/board-design.ts'
@@ -21,6 +26,7 @@ export interface Outcome extends ModelTrial {
   readonly run: DesignRun | undefined
   /** The number of user actions in the measured traffic. */
   readonly requests: number
+  readonly operations: OperationOutcomes
 }
 
 /** Explains the failure of one requirement in a trial that has probed these subjects. */
@@ -150,6 +156,26 @@ export function findBreach(
     }
   }
   return undefined
+}
+
+/** Explains that a promise observes an operation that has not succeeded in any trial. */
+export function explainIdlePromise(
+  plan: WorkloadPlan,
+  { id, operation, rule }: ModelPromise,
+  outcomes: readonly Outcome[],
+  isCode: boolean,
+): string | undefined {
+  const failing = listFailingOperations(outcomes.map(({ operations }) => operations))
+  const probed = plan.subjects.filter(({ checks }) => checks.some(({ promise }) => promise === id))
+  const observed = [operation, ...probed.map((subject) => subject.operation)]
+  const isAboutWholeSystem = operation === undefined && rule === undefined
+  const idle = plan.operations.find(
+    (item) => failing.includes(item.name) && (isAboutWholeSystem || observed.includes(item.id)),
+  )
+  if (idle === undefined) return undefined
+  const reason = describeFailingOperation(idle.name)
+  if (!isCode) return reason
+  return `${reason} Your code needs a handler with that name, and it does not follow changes on the whiteboard.`
 }
 
 /** A promise has held only if all of its probes ran. */

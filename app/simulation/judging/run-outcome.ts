@@ -1,3 +1,4 @@
+import type { UnhandledOperation } from '../../analysis/compare/unhandled-requests.ts'
 import type { ReplacedName } from '../../model/lab/replaced-names.ts'
 import type { ExerciseTargetMeasurement } from '../../model/protocol/exercise-types.ts'
 import type { LiveResult } from '../../model/protocol/live-types.ts'
@@ -47,6 +48,8 @@ export interface FinishedRunOutcome extends RecordedReads {
   readonly measured?: readonly ExerciseTargetMeasurement[]
   /** Present if the run finished and has an exercise. */
   readonly requests?: RequestTally
+  /** Present together with `requests`. */
+  readonly unhandled?: readonly UnhandledOperation[]
   readonly live?: LiveResult
   readonly inputs?: readonly InputResult[]
   /** The inputs that repeat another request, according to the lab's rules. */

@@ -1,3 +1,4 @@
+import { listUnhandledOperations } from '../../analysis/compare/unhandled-requests.ts'
 import { getCheckId } from '../../model/lab/check-ids.ts'
 import type { CodeChanges } from '../../model/lab/code-changes.ts'
 import { addKnobAliases, listKnobNames } from '../../model/lab/knob-names.ts'
@@ -567,11 +568,12 @@ export class RunSession {
   #tallyRequests(
     id: string | undefined,
     view: ReturnType<typeof createRunView>,
-  ): Pick<FinishedRunOutcome, 'requests'> {
+  ): Pick<FinishedRunOutcome, 'requests' | 'unhandled'> {
     const exercise = this.#input.definition.exercises.find((candidate) => candidate.id === id)
     if (exercise === undefined || this.sim.problem !== null) return {}
     const isDisturbed = this.faults.length > 0 || hasInputSettings(this.inputSettings)
-    return { requests: tallyRequests(view, isDisturbed) }
+    const unhandled = listUnhandledOperations(this.reader())
+    return { requests: tallyRequests(view, isDisturbed), unhandled }
   }
 
   #measureTargets(id: string | undefined, run: ChangedRun): Pick<FinishedRunOutcome, 'measured'> {
