@@ -8,6 +8,7 @@ import {
   assembleStartingLab,
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
+import { overlayDesign } from '../../app/design/challenge/design-workspace.ts'
 import { createOwnChallenge, parseReplayModel } from '../../app/design/model/own-challenge.ts'
 import { labSettingsFile } from '../../app/model/lab/lab-files.ts'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
@@ -71,7 +72,8 @@ function planDesignReplay(
   if (challenge === undefined) return null
   const { code, scenario, seed, knobs, faults, withoutScenarioFaults } = replay
   try {
-    const design = prepareDesign(challenge, { ...getStartingDesign(challenge), ...code })
+    const files = overlayDesign(getStartingDesign(challenge), code, challenge.spec)
+    const design = prepareDesign(challenge, files)
     const run = createDesignRunSpec(design, scenario, seed)
     const spec = {
       ...run,

@@ -4,7 +4,7 @@ import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { DesignFiles } from './challenge-library.ts'
 import type { ChallengeSpec, ResolvedSystem, SystemDeclaration } from './challenge-types.ts'
 import { DesignError } from './design-error.ts'
-import { parseSystem } from './parse-system.ts'
+import { parseSystem, systemFile } from './parse-system.ts'
 import { resolveSystem } from './resolve-system.ts'
 
 /** Identifies the version of a design that a result belongs to. */
@@ -30,6 +30,23 @@ export function analyzeSystem(source: string, spec: ChallengeSpec): SystemAnalys
     if (!(error instanceof DesignError)) throw error
     return { declared, resolved: null, problem: error.problem }
   }
+}
+
+/**
+ * Returns all files of a design. A service has its starting text until it is edited, but a starting
+ * service that the user has renamed or removed is no part of the design.
+ */
+export function overlayDesign(
+  start: DesignFiles,
+  edits: DesignFiles,
+  spec: ChallengeSpec,
+): DesignFiles {
+  const unedited = Object.entries(start).filter(([file]) => !Object.hasOwn(edits, file))
+  const source = edits[systemFile]
+  if (source === undefined || unedited.length === 0) return { ...start, ...edits }
+  const { services = {} } = analyzeSystem(source, spec).declared ?? {}
+  const used = unedited.filter(([file]) => Object.hasOwn(services, file.replace(/\.ts$/, '')))
+  return { ...Object.fromEntries(used), ...edits }
 }
 
 /** Returns the trial that a stage's estimate refers to, which is the one with the highest load. */

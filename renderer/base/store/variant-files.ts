@@ -1,5 +1,6 @@
 /** Resolves the files of built-in variants and of the user's variant. */
 import type { LabContents } from '../../../app/contract/api.ts'
+import { overlayDesign } from '../../../app/design/challenge/design-workspace.ts'
 import { isModuleFile, listServiceFileNames } from '../../../app/model/lab/lab-files.ts'
 
 /** The variant that overlays the user's edits on `pattern`, or an answer on its starting code. */
@@ -34,6 +35,12 @@ function getUserBaseVariant(contents: LabContents): string {
 const getUserBaseFiles = (contents: LabContents): FileTextsByName =>
   contents.variants[getUserBaseVariant(contents)] ?? {}
 
+/** Returns all files of the user's variant, including those that are not edited. */
+export function getUserFiles(contents: LabContents, edits: FileTextsByName): FileTextsByName {
+  const [base, { challenge }] = [getUserBaseFiles(contents), contents]
+  return challenge ? overlayDesign(base, edits, challenge.spec) : { ...base, ...edits }
+}
+
 /** Returns the service files in the lab's service order. */
 export function listServiceFiles(contents: LabContents): string[] {
   const services = contents.summary.description?.services ?? []
@@ -61,9 +68,7 @@ function listVariantFiles(
 ): string[] {
   const files = variants.flatMap((variant) =>
     Object.keys(
-      variant === userVariant
-        ? { ...getUserBaseFiles(contents), ...edits }
-        : (contents.variants[variant] ?? {}),
+      variant === userVariant ? getUserFiles(contents, edits) : (contents.variants[variant] ?? {}),
     ),
   )
   return [...new Set(files)].sort()
@@ -92,7 +97,8 @@ export function isUserAddedModule(
   file: string,
 ): boolean {
   const canBeAdded = isModuleFile(file) || contents.challenge !== undefined
-  return canBeAdded && file in edits && !(file in getUserBaseFiles(contents))
+  const { [file]: text, ...others } = edits
+  return canBeAdded && text !== undefined && !(file in getUserFiles(contents, others))
 }
 
 const definitionFileOrder = [

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LabContents } from '../../../app/contract/api.ts'
+import { listCodeFiles } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { selectWorkspace } from './workspaces.ts'
 
@@ -55,4 +56,25 @@ test('typing changes the files of a custom lab, except in the edits and in an an
 
 test('a design is always stored completely', () => {
   expect(open('design', 'mine').listUnstoredFiles()).toEqual({ 'relay.ts': 'relay' })
+})
+
+test('a design has a starting service only while it declares that service', () => {
+  const declare = (name: string) => `export default { entry: '${name}', services: { ${name}: {} } }`
+  const pattern = { 'api.ts': 'starter', 'system.ts': declare('api') }
+  const contents = { ...labs.design, variants: { pattern }, challenge: { spec: {} } }
+  const describe = (edits: Record<string, string>) => {
+    const state = { ...selectWorkspace(contents as unknown as LabContents), edits, variant: 'mine' }
+    const { getDefaultFile, listUnstoredFiles } = getWorkspace(state)
+    return [listCodeFiles(state.contents, edits, 'mine'), getDefaultFile(), listUnstoredFiles()]
+  }
+  expect(describe({ 'system.ts': declare('api') })).toEqual([
+    ['api.ts', 'system.ts'],
+    'api.ts',
+    { 'api.ts': 'starter' },
+  ])
+  expect(describe({ 'system.ts': declare('web'), 'web.ts': 'generated' })).toEqual([
+    ['system.ts', 'web.ts'],
+    'web.ts',
+    {},
+  ])
 })

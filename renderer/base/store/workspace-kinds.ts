@@ -2,8 +2,11 @@
 import type { LabContents, LabSummary } from '../../../app/contract/api.ts'
 import type { ExerciseCode } from '../../../app/contract/exercises.ts'
 import type { WorkspaceId } from '../../../app/contract/workspace-id.ts'
+import { analyzeSystem } from '../../../app/design/challenge/design-workspace.ts'
+import { systemFile } from '../../../app/design/challenge/parse-system.ts'
 import { t } from '../i18n/translate.ts'
 import { findCustomLabPath, getVariantFolder } from './custom-lab-files.ts'
+import { getDesignFiles } from './design-files.ts'
 import {
   type FileTextsByName,
   listLabVariants,
@@ -117,14 +120,22 @@ function createCustomWorkspace(state: DisplayedCode): Workspace {
 
 function createDesignWorkspace(state: DisplayedCode): Workspace {
   const { contents, edits, variant } = state
-  const startingFiles = Object.entries(contents.variants[patternVariantName] ?? {})
   return {
     ...createShippedWorkspace(state),
     kind: 'design',
     fallbackVariant: userVariant,
+    getDefaultFile: () => {
+      const files = getDesignFiles(contents, edits, variant)
+      const { declared } = analyzeSystem(files[systemFile] ?? '', contents.challenge!.spec)
+      const entryFile = declared && `${declared.entry}.ts`
+      return entryFile && entryFile in files ? entryFile : systemFile
+    },
     canEdit: () => variant === userVariant,
     // The folder must hold a complete design, so that the command line can read it.
-    listUnstoredFiles: () => Object.fromEntries(startingFiles.filter(([file]) => !(file in edits))),
+    listUnstoredFiles: () =>
+      Object.fromEntries(
+        Object.entries(getDesignFiles(contents, edits)).filter(([file]) => !(file in edits)),
+      ),
     // A challenge never shows its starting design.
     correctVariants: () => (variant === patternVariantName ? { variant: userVariant } : {}),
   }
