@@ -30,6 +30,7 @@ import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts
 import {
   createChallengeRunner,
   type DesignService,
+  rejectInterruption,
   rejectInvalidDesign,
 } from '../labs/design-service.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -144,6 +145,7 @@ export function createChallengeHandlers(
           onDecisiveRun: (run) => designs.keepJudgedRun(run),
         }))
       if (group.isStopped) return { result: null }
+      rejectInterruption(verdict.error)
       const isSame = (other: Board) => isDeepStrictEqual(other, board)
       if (board && !stored && (await listStageBoards(challenge, stage)).some(isSame))
         verdicts.keep(request, verdict)

@@ -19,6 +19,7 @@ import { countJudgingProcesses } from '../../workers/count-judging-processes.ts'
 import {
   createChallengeRunner,
   type DesignService,
+  rejectInterruption,
   rejectInvalidDesign,
 } from '../labs/design-service.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -139,6 +140,7 @@ export function createOwnDesignHandlers(
       ).catch(rejectInvalidDesign)
       const { files } = design
       if (group.isStopped) return { result: null, files }
+      rejectInterruption(result.error)
       const { board } = params
       const shown = (board ?? boards.readOwn(params.challenge).board)?.model ?? model
       const test = { result, at: new Date().toISOString(), model: shown, files, board }

@@ -12,7 +12,7 @@ import type { ExplainedVerdict } from '../labs/board-verdicts.ts'
 import { type BoardVerdicts, judgeAndExplain } from '../labs/board-verdicts.ts'
 import { getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { DesignService } from '../labs/design-service.ts'
-import { createChallengeRunner } from '../labs/design-service.ts'
+import { createChallengeRunner, rejectInterruption } from '../labs/design-service.ts'
 import { buildNamedBoard } from '../labs/shipped-boards.ts'
 
 export function createWorkedAnswerHandlers(
@@ -61,6 +61,7 @@ export function createWorkedAnswerHandlers(
       if (isPreparation) preparations.set(key, Promise.allSettled([judging]))
       const verdict = await judging
       if (group.isStopped) return { result: null }
+      rejectInterruption(verdict.error)
       const identity = { at: new Date().toISOString(), designHash: hashDesign(design.files) }
       return { result: { kind: 'result', ...identity, ...verdict } }
     },

@@ -18,7 +18,11 @@ import { type BoardDesign, buildBoardDesign } from '../../app/design/diagnosis/b
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
 import { formatBoard, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
-import type { RunSpec } from '../../app/model/protocol/run-types.ts'
+import {
+  isInterruption,
+  type RunProblem,
+  type RunSpec,
+} from '../../app/model/protocol/run-types.ts'
 import type { TracePart } from '../../app/model/trace/format.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import type { ConsentManager } from '../consent/consent.ts'
@@ -31,6 +35,14 @@ type Task = 'preview' | 'submission' | 'answer' | 'preparation'
 /** Reports a mistake in a design as `invalid`. */
 export function rejectInvalidDesign(error: unknown): never {
   throw error instanceof DesignError ? createOrreryError('invalid', error.message) : error
+}
+
+/** A run that was ended from outside must not be shown or stored as a verdict on the design. */
+export function rejectInterruption(problem: RunProblem | undefined): void {
+  if (!isInterruption(problem)) return
+  const message =
+    'The check was interrupted, because Orrery or one of its processes stopped. This says nothing about your design. Check it again.'
+  throw createOrreryError('internal', message, problem!.message)
 }
 
 const withLabId = (challenge: Challenge, spec: RunSpec): RunSpec => ({

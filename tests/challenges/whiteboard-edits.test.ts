@@ -118,7 +118,7 @@ describe('the debrief', () => {
 
   test('reports a new name as the only change', () => {
     const after = rename(reference, service('api'), 'Shop API')
-    expect(describeChanges(reference, after)).toEqual(['Shop API: takes the place of api'])
+    expect(describeChanges(reference, after)).toEqual(['Shop API: renamed from api'])
   })
 
   test.each(challenges)('reports every random edit that changes the code of $id', (challenge) => {

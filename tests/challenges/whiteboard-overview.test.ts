@@ -61,6 +61,12 @@ test.each(challenges)('draws every machine, part, and slot of $id', (challenge) 
       [...(design.board.routes[id] ?? []), null].map((_, index) => `slot/${id}/${index}`),
     )
     expect(new Set(legs.flatMap(listSlots).map(getTargetKey))).toEqual(new Set(slots))
+    for (const arrow of arrows) {
+      const labels = arrow.legs.map((leg) =>
+        [describeLeg(leg, design, arrow.legs), ...leg.hops.map(({ hop }) => hop.part)].join(),
+      )
+      expect(labels).toEqual([...new Set(labels)])
+    }
   }
 })
 

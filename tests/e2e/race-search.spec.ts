@@ -33,7 +33,15 @@ test('a racy answer fails, and a pass says what was tried', async ({ orrery }) =
   await expect(page.locator('.story-rows')).toContainText('A fault holds it for')
   await page.keyboard.press('Escape')
 
+  // The holds of that run fit no other code.
+  const settings = page.getByRole('button', { name: /^Experiment/ })
+  await app.showLayout('Explore')
+  await expect(settings).toHaveText(/\d$/)
+  await app.showLayout('Solve')
   await exercise.typeAnswer(createBooth(sellAtomically), 'booth.ts')
+  await app.showLayout('Explore')
+  await expect(settings).toHaveText('Experiment')
+  await app.showLayout('Solve')
   await exercise.grade()
   await expect(page.getByText(/The search for races tried \d+ orders?/)).toBeVisible()
   await expect(page.getByText(/^Open the review/)).toBeInViewport({ ratio: 1 })

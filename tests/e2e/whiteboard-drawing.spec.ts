@@ -197,3 +197,26 @@ test('the result shows the wrong data that the interviewer asked about', async (
   await expect(page.getByRole('heading', { name: 'below zero' })).toBeInViewport()
   await expect(page.getByRole('list', { name: /^History/ })).toBeVisible()
 })
+
+test('the whole box of a service accepts an operation', async ({ orrery }) => {
+  const page = await orrery.open('#challenge-notifications')
+  const click = (name: string | RegExp) => page.getByRole('button', { name }).first().click()
+  await click('Export and other actions')
+  await page.getByRole('menuitem', { name: /empty/i }).click()
+  await click('Add a service')
+  await page.keyboard.press('Escape')
+  const box = page.locator('.board-editor [data-kind=service]')
+  const parts = {
+    notify: box,
+    broadcast: box.locator('.board-choice'),
+    subscribe: box.locator('.overview-slot'),
+  }
+  for (const [operation, part] of Object.entries(parts)) {
+    await page.getByRole('button', { name: `${operation} has no service` }).hover()
+    await page.mouse.down()
+    const { x, y, width, height } = (await part.first().boundingBox())!
+    await page.mouse.move(x + width / 2, y + height / 2, { steps: 3 })
+    await page.mouse.up()
+    await expect(box.locator('.overview-operation', { hasText: operation })).toBeVisible()
+  }
+})

@@ -88,3 +88,15 @@ test('no file or folder has a generic name', () => {
   })
   expect(violations).toEqual([])
 })
+
+/** Style sheets load with their screens and stay, so one would change the screen of another. */
+test('a class is styled on its own in only one folder', () => {
+  const sheets = listRepositoryFiles('.css').filter((file) => file.startsWith('renderer/'))
+  const owners = new Map<string, Set<string>>()
+  for (const file of sheets.filter((name) => !name.startsWith('renderer/base/'))) {
+    const owner = file.split('/').slice(0, 3).join('/')
+    for (const [name] of readRepositoryFile(file).matchAll(/^\.[\w-]+(?= \{| :is\(|,)/gm))
+      owners.set(name, (owners.get(name) ?? new Set()).add(owner))
+  }
+  expect([...owners].filter(([, folders]) => folders.size > 1)).toEqual([])
+})

@@ -77,9 +77,12 @@ export function describeCurve({ points, limit, unit, bound, summary, isTotal }: 
 export const toActivityLetter = (activity: number): string => String.fromCharCode(64 + activity)
 
 /** Returns the letter that tells the requests of a history apart, or '' if it has only one. */
-export function getActivityLetter({ rows }: Story, activity: number): string {
-  return activity > 0 && rows.some((row) => row.activity > 1) ? toActivityLetter(activity) : ''
+export function getActivityLetter(story: Story, activity: number): string {
+  return activity > 0 && hasActivityLetters(story) ? toActivityLetter(activity) : ''
 }
+
+export const hasActivityLetters = ({ rows }: Story): boolean =>
+  rows.some(({ activity }) => activity > 1)
 
 const curveLines = 6
 const curveColumns = 48

@@ -40,6 +40,7 @@ import { useExperimentVerdict } from './use-experiment-verdict.ts'
 import type { RunFindings } from './use-run-findings.ts'
 
 const maxRequestGroups = 3
+const noFailures = { exception: undefined, failedRequests: [], unreadQueues: [] }
 
 /** The Result tab: the verdict, what went wrong, and what the edit changed. */
 export function ResultSummary(props: {
@@ -48,7 +49,7 @@ export function ResultSummary(props: {
   isOutdated: boolean
 }) {
   const { findings, experiment, isOutdated } = props
-  const { comparison, exception, failedRequests } = findings
+  const { comparison } = findings
   const status = useRun(getRunStatus)
   const result = useRun((run) => (run.isWaiting || run.refused ? null : run.result))
   const isSuggested = comparison !== null && isSuggestedCode(findings, experiment)
@@ -63,6 +64,8 @@ export function ResultSummary(props: {
   const judged = useExperimentVerdict(experiment)
   const { verdict, problem, progress, cancel } = judged ?? {}
   const checking = judged && !verdict && !problem ? deriveProgressVerdict(progress) : null
+  // The suggested code can have the same failures, so only the verdict can say what they mean.
+  const { exception, failedRequests, unreadQueues } = checking ? noFailures : findings
   const isDone = verdict?.isDone === true
   const hidesQuantity =
     checking !== null ||
@@ -112,7 +115,7 @@ export function ResultSummary(props: {
       {result?.live?.divergence && <Divergence {...result.live.divergence} />}
       {leadsWithChanges && changes}
       {exception && <Exception {...exception} />}
-      {findings.unreadQueues.map(({ name, count }) => (
+      {unreadQueues.map(({ name, count }) => (
         <p key={name}>
           <CodeText text={t('result.unreadQueue', { name, count })} />
         </p>
@@ -126,7 +129,7 @@ export function ResultSummary(props: {
           )}
         />
       ))}
-      {result && status !== 'aborted' && status !== 'refused' && (
+      {result && !checking && status !== 'aborted' && status !== 'refused' && (
         <>
           <CheckFindings
             // The divergence above is the reason for all checks that were not evaluated.
@@ -139,7 +142,7 @@ export function ResultSummary(props: {
           )}
         </>
       )}
-      {isFailure && result && (
+      {isFailure && result && !checking && (
         <CopyRunFailure
           {...{ findings, experiment, result }}
           verdict={

@@ -1,6 +1,10 @@
 import type { ReactNode, Ref } from 'react'
 import { createNamePattern } from '../../../app/analysis/story/find-terms.ts'
-import { getActivityLetter, toActivityLetter } from '../../../app/analysis/story/format-story.ts'
+import {
+  getActivityLetter,
+  hasActivityLetters,
+  toActivityLetter,
+} from '../../../app/analysis/story/format-story.ts'
 import {
   countRaceColumns,
   type Story,
@@ -62,7 +66,7 @@ export function History(props: HistoryProps & { title: string; harmRef: Ref<HTML
     <>
       <p className="story-title">
         {title}
-        {story.rows.some(({ activity }) => activity > 1) && <small>{t('story.letters')}</small>}
+        {hasActivityLetters(story) && <small>{t('story.letters')}</small>}
         {story.rows.some(({ commits }) => commits.length > 0) && (
           <small>
             <i /> {t('story.committed')}

@@ -85,6 +85,7 @@ export function AnswerBoard(props: {
             calls={measurements?.links}
             isEditable={false}
             failure={result && isOverload(result) ? undefined : failure}
+            hidesRates={result && !result.passed && !isOverload(result)}
             causes={failure?.isConclusive ? failure.places : undefined}
           />
         )}

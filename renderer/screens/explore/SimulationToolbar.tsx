@@ -12,7 +12,7 @@ import {
   MenuSeparator,
 } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { labStore } from '../../base/store/lab.ts'
+import { findOpenLabScenario, labStore } from '../../base/store/lab.ts'
 import { runSettingsStore, type ScenarioDescription } from '../../base/store/run-settings.ts'
 import { findReplacedService, isLiveRecordingOpen } from '../../base/store/saved-inputs.ts'
 import { listLabVariants } from '../../base/store/variant-files.ts'
@@ -28,7 +28,11 @@ import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.t
 import { ExecutionHostMenu } from '../../workspace/run-settings/ExecutionHostMenu.tsx'
 import { usePlannedFaults } from '../../workspace/run-settings/Faults.tsx'
 import { chooseScenario } from '../../workspace/run-settings/select-scenario.ts'
-import { startNextRun, stopCurrentRun } from '../../workspace/run-settings/start-and-stop-run.ts'
+import {
+  getNextRunRequest,
+  startNextRun,
+  stopCurrentRun,
+} from '../../workspace/run-settings/start-and-stop-run.ts'
 
 /** The toolbar with the Run button, the variant and scenario menus, and the tools. */
 export function SimulationToolbar() {
@@ -64,14 +68,25 @@ export function SimulationToolbar() {
   )
 }
 
-/** Marks the displayed run if the code or the settings have changed since it started. */
+/**
+ * Marks the displayed run if the code or the settings have changed since it started. The menus name
+ * the next run, so the mark names the variant and the scenario of this one if they differ.
+ */
 function OutdatedMark() {
-  const hasRun = useRun(({ rows }) => rows > 0)
+  const shown = useRun(({ rows, runRequest }) => (rows > 0 ? runRequest : null))
   const isOutdated = useIsRunOutdated()
-  if (!hasRun || !isOutdated) return null
+  const next = getNextRunRequest()
+  if (shown === null || next === null || !isOutdated) return null
+  const name = [
+    shown.variant !== next.variant && getVariantLabel(shown.variant, shown.scenario),
+    shown.scenario !== next.scenario && findOpenLabScenario(shown.scenario)?.title,
+  ]
+    .filter(Boolean)
+    .join(' · ')
+  const text = name ? t('stage.outdatedRunOf', { name }) : t('stage.outdatedRun')
   return (
-    <span className="outdated" role="status" title={t('layouts.outdated')}>
-      {t('stage.outdatedRun')}
+    <span className="outdated cut" role="status" title={name ? text : t('layouts.outdated')}>
+      {text}
     </span>
   )
 }

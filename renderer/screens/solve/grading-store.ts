@@ -2,7 +2,9 @@
 
 import type { ApiEventPayload } from '../../../app/contract/api.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
+import { isInterruption } from '../../../app/model/protocol/run-types.ts'
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
+import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
@@ -65,6 +67,10 @@ function storeAttempt(answer: GradingAttempt): void {
   })
 }
 
+function storeInterruption(attempt: GradingAttempt): void {
+  storeAttempt({ ...attempt, problem: t('exercise.interrupted') })
+}
+
 const abortCodes: readonly string[] = ['hang', 'limit', 'memory']
 const maxAbortedRunEvents = 100_000
 
@@ -73,6 +79,12 @@ let subscribedClient: WindowClient | null = null
 function subscribeToGrading(): void {
   if (subscribedClient === getRpcClient()) return
   subscribedClient = getRpcClient()
+  // The main process stops the jobs of a window whose connection it loses.
+  subscribedClient.on('connection', ({ state }) => {
+    if (state !== 'lost') return
+    for (const attempt of gradingStore.get().attempts.values())
+      if (isBeingGraded(attempt)) storeInterruption(attempt)
+  })
   subscribedClient.on('judging', (progress) => {
     const answer = [...gradingStore.get().attempts.values()].find(({ run }) => run === progress.run)
     if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
@@ -85,6 +97,7 @@ function subscribeToGrading(): void {
       ) ?? findGradingAttempt(gradingStore.get(), verdict.lab, verdict.exercise)
     // The event can arrive before the response that contains the job ID.
     if (!answer || !isBeingGraded(answer) || (answer.run ?? run) !== run) return
+    if (isInterruption(verdict.error)) return storeInterruption(answer)
     storeAttempt({ ...answer, verdict })
     if (verdict.solved) replaceEarlierRun(answer)
     else if (!isAnswerOpen(answer)) return

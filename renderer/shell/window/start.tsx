@@ -51,9 +51,14 @@ import { notifyOfInterruptedLiveRun, watchLiveRuns } from '../../workspace/live/
 import { listenForFileDrops } from '../../workspace/replay/drag-and-drop.ts'
 import { openReplay } from '../../workspace/replay/open-replay.ts'
 import { dismissReplayOnNavigation } from '../../workspace/replay/replay-status.ts'
+import {
+  clearRunOfOtherAddress,
+  clearRunWhenExerciseChanges,
+} from '../../workspace/run-history/clear-unrelated-run.ts'
 import { startCachingRuns } from '../../workspace/run-history/finished-runs.ts'
 import { autosaveLastRun, restoreLastRun } from '../../workspace/run-history/last-run.ts'
 import { saveRunToHistory } from '../../workspace/run-history/saved-runs.ts'
+import { watchForStaleHolds } from '../../workspace/run-settings/stale-holds.ts'
 import { getNextRunRequest } from '../../workspace/run-settings/start-and-stop-run.ts'
 import { notifyOfUntriggeredFaults } from '../../workspace/run-settings/untriggered-faults.ts'
 import { connectDesktopWindow } from '../desktop/connect-desktop-window.ts'
@@ -113,6 +118,8 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   )
   listenForShortcuts()
   startCachingRuns(saveRunToHistory)
+  clearRunWhenExerciseChanges()
+  watchForStaleHolds()
   reportSaveOutcomes()
   watchExternalFileChanges()
   watchCardsAndReviews()
@@ -191,6 +198,7 @@ function syncWithUrl(): Promise<void> {
     // Leaves follow mode if the URL specifies a run or the user has edited the code.
     const showsEdits = layout !== 'read' && labStore.get().variant === userVariant
     if (address.scenario || address.variant || showsEdits) exitLessonFollowMode()
+    clearRunOfOtherAddress(address)
     if (address.event) rerunAndSeek(address.event)
     else if (address.knobs === undefined) restoreLastRun(address)
     if (isOtherLab) restoreExplorePlace()

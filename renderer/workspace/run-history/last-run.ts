@@ -120,11 +120,11 @@ function areSettingsValid({ scenario, knobs }: SavedRunSettings): boolean {
 
 /** Returns false if the lab no longer has the variant. */
 function applySettings({ variant, ...settings }: SavedRunSettings): boolean {
+  const hasVariant = listLabVariants(labStore.get().contents!).includes(variant)
+  if (hasVariant) showVariant(variant)
   const { faults, ...openedInputs } = splitFaultList(settings.faults)
   runSettingsStore.set({ ...settings, faults, openedInputs, host: 'simulation' })
   clearFaultUndoHistory()
-  const hasVariant = listLabVariants(labStore.get().contents!).includes(variant)
-  if (hasVariant) showVariant(variant)
   return hasVariant
 }
 

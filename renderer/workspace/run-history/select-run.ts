@@ -91,6 +91,8 @@ function getLineage<Run extends Linked>(runs: readonly Run[], run: Run): Run[] {
 export function applyRunSettings(spec: RunRecord['spec']): void {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = spec
   const { host = 'simulation' } = spec
+  // A change of the code can reset the settings, or remove the holds among them.
+  showCodeOfRun(spec)
   runSettingsStore.set({
     scenario,
     seed,
@@ -101,7 +103,6 @@ export function applyRunSettings(spec: RunRecord['spec']): void {
     host,
   })
   clearFaultUndoHistory()
-  showCodeOfRun(spec)
 }
 
 /** Shows the previous or next run, wrapping around at the ends. */

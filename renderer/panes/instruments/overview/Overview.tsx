@@ -61,7 +61,7 @@ export function Overview(props: { tools?: ReactNode }) {
   // A single further row is not worth a button.
   const moreCount = parts.length > firstRowCount + 1 ? parts.length - firstRowCount : 0
   return (
-    <section className="overview" aria-label={t('runOverview.title')}>
+    <section className="run-overview" aria-label={t('runOverview.title')}>
       <header>
         <div>
           <h2>{hasStopped ? t('runOverview.stoppedEarly') : headline}</h2>

@@ -123,7 +123,7 @@ function Users({ entry }: { entry: Tree }) {
         {operations.length === 0 && <Band widthPx={getBandWidth(null, 0)} />}
       </b>
       {operations.map(({ name, summary, lane }) => {
-        const rate = readings
+        const rate = readings?.operations.length
           ? (measured.find(({ method }) => method === name)?.perSecond ?? 0)
           : undefined
         const isLit = lit.has(`operation/${name}`)

@@ -20,7 +20,7 @@ import { listStepsTo } from '../model/assign-steps.ts'
 import type { BoardDesign, Design } from '../model/design.ts'
 import { buildDesignGraph, buildRouteGraph } from '../model/design-graph.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
-import type { Readings } from '../model/readings.ts'
+import { omitRates, type Readings } from '../model/readings.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
 import { markFailure } from '../overview/mark-failure.ts'
@@ -36,7 +36,13 @@ import {
   toHeld,
   watchDrag,
 } from './board-actions.ts'
-import { findDropElement, findNeighbor, listHandles, readTarget } from './board-elements.ts'
+import {
+  findDropElement,
+  findNeighbor,
+  listHandles,
+  readDropTarget,
+  readTarget,
+} from './board-elements.ts'
 import { HeldCard } from './HeldCard.tsx'
 import { SettingsPopover } from './SettingsPopover.tsx'
 import { ViewBar } from './ViewBar.tsx'
@@ -67,8 +73,10 @@ export function BoardEditor(props: {
   causes?: readonly BoardPlace[] | undefined
   /** The overview marks the arrow on which this failure has its cause. */
   failure?: DesignFailure | undefined
+  /** Rates explain an overload, but no other failure. */
+  hidesRates?: boolean | undefined
 }) {
-  const { design, readings, calls, isEditable, causes, failure } = props
+  const { design, readings, calls, isEditable, causes, failure, hidesRates } = props
   const [draft, setDraft] = useState<BoardDrawing | null>(null)
   const view = useStore(viewStore, (all) => all)
   const { operation, selected, isOpen, held } = view
@@ -101,7 +109,8 @@ export function BoardEditor(props: {
   useEffect(() => setTabStop(listHandles('[tabindex="0"]')[0] ?? listHandles()[0]))
 
   const onClick = (event: MouseEvent) => {
-    const target = readTarget(held && event.detail > 0 ? findDropElement(event) : event.target)
+    const element = held && event.detail > 0 ? findDropElement(event) : event.target
+    const target = board && held ? readDropTarget(board, held, element) : readTarget(element)
     if (target === null) return
     if (board && held) return drop(board, held, target, event.detail > 0 ? event : undefined)
     if (board && target.type === 'connector') return pickUp(toHeld(board, target)!)
@@ -134,7 +143,8 @@ export function BoardEditor(props: {
       const next =
         slots.at((slots.indexOf(element) + step) % slots.length) ?? findNeighbor(element, key)
       next?.focus()
-    } else if (key === ' ' && board && held) drop(board, held, target)
+    } else if (key === ' ' && board && held)
+      drop(board, held, readDropTarget(board, held, element)!)
     else if (key === ' ' && item) pickUp(item)
     else if ((key === 'Delete' || key === 'Backspace') && !held) remove(design, target)
     else if (key === 'Escape') closePopover()
@@ -147,7 +157,8 @@ export function BoardEditor(props: {
     () => (board && failure ? markFailure(board, failure) : undefined),
     [board, failure],
   )
-  const scene = { design, readings, lit, isEditable, selectedKey, accepts, faulty, mark }
+  const shown = readings && hidesRates ? omitRates(readings) : readings
+  const scene = { design, readings: shown, lit, isEditable, selectedKey, accepts, faulty, mark }
   return (
     <>
       <ViewBar {...{ design, isEditable, hasViews }} operation={current?.name ?? ''} />

@@ -10,7 +10,7 @@ import { getItemName } from '../model/place-items.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
 import { findRouteId, getTargetKey, type Target } from '../model/targets.ts'
 import { viewStore } from '../model/view-store.ts'
-import { findDropElement, readTarget } from './board-elements.ts'
+import { findDropElement, readDropTarget } from './board-elements.ts'
 
 const [cardWidthPx, cardHeightPx] = [260, 120]
 
@@ -60,7 +60,7 @@ export function HeldCard({ design, held }: { design: BoardDesign; held: Held }) 
   }, [])
   const element = position?.element ?? null
   const text = useMemo(
-    () => describeDrop(design, held, readTarget(element)),
+    () => describeDrop(design, held, readDropTarget(design, held, element)),
     [design, held, element],
   )
   const style = position

@@ -26,7 +26,7 @@ import {
   focusTarget,
   listHandles,
   type Pointer,
-  readTarget,
+  readDropTarget,
   toDrawingPoint,
 } from './board-elements.ts'
 import { trackDrag } from './track-drag.ts'
@@ -159,7 +159,7 @@ export function watchDrag(
       pickUp(held)
     },
     onEnd(event) {
-      const target = event && readTarget(findDropElement(event))
+      const target = event && readDropTarget(design, held, findDropElement(event))
       if (target && viewStore.get().held === held) drop(design, held, target, event)
       else viewStore.set({ held: null })
     },

@@ -1,6 +1,8 @@
 /** Finds the elements of the editable drawing, and moves the focus between them. */
 import type { Point } from '../../../../app/design/whiteboard/board-types.ts'
 import { limitPoint } from '../model/board-edits.ts'
+import type { BoardDesign } from '../model/design.ts'
+import { type Held, planDrop } from '../model/plan-drop.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 
 export const listHandles = (filter = ''): HTMLElement[] => [
@@ -12,6 +14,20 @@ export function readTarget(element: EventTarget | null): Target | null {
   if (!(element instanceof Element) || !element.closest('.board-editor')) return null
   const text = element.closest<HTMLElement>('[data-target]')?.dataset.target
   return text === undefined ? { type: 'board' } : JSON.parse(text)
+}
+
+/** Steps and settings cover much of a box, so the box takes what they refuse, except for parts. */
+export function readDropTarget(
+  design: BoardDesign,
+  held: Held,
+  element: EventTarget | null,
+): Target | null {
+  const target = readTarget(element)
+  if (target === null || held.type === 'part') return target
+  const box = readTarget((element as Element).closest('[data-kind][data-key]'))
+  if (box?.type !== 'machine') return target
+  const plan = planDrop(design, held, target)
+  return 'refusal' in plan && plan.offer === undefined ? box : target
 }
 
 export type Pointer = Pick<MouseEvent, 'clientX' | 'clientY'>

@@ -14,7 +14,7 @@ import type { BoardDesign } from './design.ts'
 import { listMachines } from './design-graph.ts'
 import { labelMachine, labelMachineId, labelService } from './label-machine.ts'
 import { labelStep } from './label-step.ts'
-import { type MachinePair, pairMachines } from './pair-machines.ts'
+import { isSameMachine, type MachinePair, pairMachines } from './pair-machines.ts'
 
 export interface Change {
   readonly title: string
@@ -57,10 +57,10 @@ export function listChanges(before: BoardDesign, after: BoardDesign): Change[] {
         .join(' · ')
       return [{ title, text: t('boardChange.added', { details: details || 'none' }) }]
     }
-    // Without the same position, a new name cannot be told from a new machine with the same work.
     const name = labelMachine(before, old)
+    const relation = isSameMachine(before, old, after, now) ? 'renamed' : 'replaces'
     return [
-      ...(name === title ? [] : [{ title, text: t('boardChange.replaces', { name }) }]),
+      ...(name === title ? [] : [{ title, text: t(`boardChange.${relation}`, { name }) }]),
       ...compare(title, (design, _, side) => ({ text: describeMachine(design, pair[side]!) })),
       ...compare(title, (design, id, side) => readConnection(design, pair[side]!, id)),
     ]

@@ -2,7 +2,7 @@
 import type { SystemPart } from '../../../../app/design/challenge/edit-system.ts'
 import { findHandler, findStore } from '../../../../app/design/whiteboard/board-lookup.ts'
 import { usesMachine } from '../../../../app/design/whiteboard/edit-machines.ts'
-import type { BoardDesign } from './design.ts'
+import { type BoardDesign, isSameData } from './design.ts'
 import { getBoxKey, isSameBox, listSystemParts, toService } from './design-graph.ts'
 
 /** A machine that only one of the boards has is paired with undefined. */
@@ -28,18 +28,32 @@ function listRoles({ kit, board, system }: BoardDesign, machine: SystemPart): st
   ]
 }
 
+function hasSamePosition(a: BoardDesign, x: SystemPart, b: BoardDesign, y: SystemPart): boolean {
+  const before = a.board.drawing?.positions?.[getBoxKey(x)]
+  return before !== undefined && isSameData(before, b.board.drawing?.positions?.[getBoxKey(y)])
+}
+
+/** Returns false if `y`, in a later version of a board, has only taken over some work of `x`. */
+export function isSameMachine(
+  a: BoardDesign,
+  x: SystemPart,
+  b: BoardDesign,
+  y: SystemPart,
+): boolean {
+  const hasSameWork = isSameData(listRoles(a, x).sort(), listRoles(b, y).sort())
+  return x.name === y.name || hasSamePosition(a, x, b, y) || hasSameWork
+}
+
 /**
  * Pairs the machines that share the most work. In two `versions` of one board, a machine that has
  * kept its ID or its position is the same machine, whatever work it does.
  */
 export function pairMachines(a: BoardDesign, b: BoardDesign, relation?: 'versions'): MachinePair[] {
   const [first, second] = [listSystemParts(a), listSystemParts(b)]
-  const locate = ({ board }: BoardDesign, machine: SystemPart) =>
-    JSON.stringify(board.drawing?.positions?.[getBoxKey(machine)])
   const rate = (x: SystemPart, y: SystemPart): number => {
     if (x.kind !== y.kind) return 0
     if (relation && x.name === y.name) return 2000
-    if (relation && locate(a, x) && locate(a, x) === locate(b, y)) return 1000
+    if (relation && hasSamePosition(a, x, b, y)) return 1000
     const roles = listRoles(b, y)
     const shared = listRoles(a, x).filter((role) => roles.includes(role))
     return shared.length + (x.name === y.name ? 0.5 : 0)

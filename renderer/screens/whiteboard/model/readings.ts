@@ -20,6 +20,13 @@ export interface Readings
 export const sum = (values: readonly number[]): number =>
   values.reduce((total, value) => total + value, 0)
 
+export const omitRates = (readings: Readings): Readings => ({
+  ...readings,
+  operations: [],
+  links: [],
+  routes: [],
+})
+
 export const readMachine = (readings: Readings | null, name: string): MachineReading | undefined =>
   readings?.machines.find((machine) => machine.name === name)
 
@@ -45,6 +52,7 @@ export function readArrow(
   // Every read that enters a replica's hop reaches a replica.
   const passed = hops[hopCount - 1]?.hop.part === 'replica' ? hopCount - 1 : hopCount
   if (route) return readRoute(readings, route.id, firstIndex + passed)
+  if (readings.links.length === 0) return undefined
   const links = readings.links.filter(
     (link) =>
       isSameBox(from, findBox(design, link.from)) && isSameBox(to, findBox(design, link.to)),

@@ -35,7 +35,7 @@ export function ArrowLabel(props: {
     const links = readings?.links.filter(
       ({ from, to }) => toKey(from) === arrow.from && toKey(to) === arrow.to,
     )
-    return links && formatRate(sum(links.map(({ perSecond }) => perSecond)))
+    return links?.length ? formatRate(sum(links.map(({ perSecond }) => perSecond))) : null
   }
   const markedKeys = [
     selectedKey,
@@ -72,6 +72,7 @@ export function ArrowLabel(props: {
           <StepLabel
             key={leg.key}
             leg={leg}
+            neighbors={arrow.legs}
             namesEnd={props.endsAtPool}
             numbers={numbers.get(leg.key)}
           />

@@ -17,9 +17,10 @@ import type { LegNumber } from './number-legs.ts'
 export function StepLabel(props: {
   leg: Leg
   numbers: readonly LegNumber[] | undefined
+  neighbors?: readonly Leg[]
   namesEnd?: boolean
 }) {
-  const { leg, numbers = [], namesEnd } = props
+  const { leg, numbers = [], neighbors, namesEnd } = props
   const scene = useScene()
   const { design } = scene
   const labels = design.mode === 'board' ? design.board.drawing?.labels : undefined
@@ -43,7 +44,7 @@ export function StepLabel(props: {
         {numbers.map((number) => (
           <StepNumber key={number.position} {...number} />
         ))}{' '}
-        {labels?.[getLabelKey(design, leg)]?.trim() || describeLeg(leg, design)}{' '}
+        {labels?.[getLabelKey(design, leg)]?.trim() || describeLeg(leg, design, neighbors)}{' '}
         {namesEnd && t('overview.inService', { name: labelService(design, to.name) })}{' '}
         {rate ? <small>{formatRate(rate)}</small> : null}
       </Handle>

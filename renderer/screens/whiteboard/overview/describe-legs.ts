@@ -21,9 +21,11 @@ import type { LegNumbers } from './number-legs.ts'
 import type { OverviewArrow } from './overview-graph.ts'
 
 /** Returns the inputs that take a leg after a fork, such as "long" or "not long". */
-function describeBranch({ route, firstIndex, hops, to }: Leg): string {
-  // Both branches end in the same call.
-  if (to.kind === 'external' && hops.length === 0) return ''
+function describeBranch(leg: Leg, neighbors: readonly Leg[]): string {
+  const { route, firstIndex, hops, to } = leg
+  // Both branches end in the same call, for which one leg can stand.
+  const isOnlyLeg = neighbors.every((other) => other === leg || other.route.step !== route.step)
+  if (to.kind === 'external' && hops.length === 0 && isOnlyLeg) return ''
   const passed = listHopStops(route).slice(0, firstIndex + hops.length)
   const excluded = passed.filter(({ branch }) => branch).map(({ hop }) => summarizeHop(hop))
   return route.id.split(':')[1] ?? excluded.join(', ')
@@ -90,12 +92,12 @@ function describeOwnLeg(design: Design | undefined, leg: Leg): string | undefine
     : undefined
 }
 
-/** Returns the default label of a leg. */
-export function describeLeg(leg: Leg, design?: Design): string {
+/** Returns the default label of a leg. Its `neighbors` are the legs of the same arrow. */
+export function describeLeg(leg: Leg, design?: Design, neighbors: readonly Leg[] = []): string {
   const { route, call } = leg
   const own = describeOwnLeg(design, leg)
   const role = own && leg.role === 'relay' ? 'none' : (leg.role ?? 'none')
-  const branch = describeBranch(leg)
+  const branch = describeBranch(leg, neighbors)
   const step = (own ?? formatItemName(route.step)) + (branch && ` (${branch})`)
   if (role === 'fallback') {
     const { hop } = listHopStops(route).find((stop) => stop.hop.part === 'replica')!

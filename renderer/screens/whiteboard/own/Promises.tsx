@@ -65,9 +65,13 @@ export function Promises({ view, test, isJudging }: PromisesProps & { isJudging:
   const { model } = view
   const promises = useListedPromises({ view, test }, isJudging)
   const open = useStore(openOperationStore, ({ id }) => id) ?? model.operations[0]?.id
-  const unmet = ['broken', 'untested'].flatMap((status) =>
-    promises.filter((promise) => findResult(test, promise)?.status === status),
+  const broken = promises.filter(({ state }) => state === 'failed')
+  // The summary also counts the promises that are turned off.
+  const untested = promises.filter(({ id }) =>
+    test?.result.promises.some((item) => item.id === id && item.status === 'untested'),
   )
+  const unmet = [...broken, ...untested]
+  const isAllMet = unmet.every(({ isOff }) => isOff)
   const isSelected = ({ id, isOff }: ModelPromise) => !isOff && id === test?.selected?.id
   const renderList = (items: readonly ListedPromise[]) => (
     <RequirementList requirements={items} isEmphasized={isSelected}>
@@ -98,10 +102,11 @@ export function Promises({ view, test, isJudging }: PromisesProps & { isJudging:
       {test?.isCurrent && test.platformVersion && !hasCurrentRules(test.platformVersion) && (
         <p className="caveat">{t('model.earlierResult')}</p>
       )}
-      {renderList(unmet)}
-      {test && test.result.gaps.length > 0 && (
+      {renderList(broken)}
+      {test && untested.length + test.result.gaps.length > 0 && (
         <details open className="model-gaps">
           <summary>{t('model.gaps')}</summary>
+          {renderList(untested)}
           <ul>
             {test.result.gaps.map(({ code, values }) => (
               <li key={code}>
@@ -118,7 +123,7 @@ export function Promises({ view, test, isJudging }: PromisesProps & { isJudging:
         const count = all.filter(({ isOff }) => !isOff).length
         return (
           items.length > 0 && (
-            <details key={id ?? ''} open={(id === open || id === rulesGroup) && unmet.length === 0}>
+            <details key={id ?? ''} open={(id === open || id === rulesGroup) && isAllMet}>
               <summary>
                 {name}{' '}
                 <small className="model-count">

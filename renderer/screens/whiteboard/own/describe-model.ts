@@ -24,6 +24,10 @@ export function describeTestResult(result: ModelTestResult): string {
   if (error) return error.message
   const { met, failed, untested } = countRequirements(deriveOwnDesignVerdict(result).requirements)
   const isScaledDown = String(scale.normalRate < Math.round(scale.declaredRate))
-  const counts = t('model.summary', { held: met, broken: failed, untested, gaps: gaps.length })
+  const counts = t('model.summary', {
+    held: met,
+    broken: failed,
+    unchecked: untested + gaps.length,
+  })
   return `${t('model.testedLoad', { ...scale, isScaledDown })} ${counts}`
 }

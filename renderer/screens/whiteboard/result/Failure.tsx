@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { hasActivityLetters } from '../../../../app/analysis/story/format-story.ts'
 import { findFirstFailure } from '../../../../app/design/diagnosis/list-violations.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
@@ -54,7 +55,7 @@ export function Failure(props: {
     showsHistory &&
       failure.story.subject &&
       t('story.historyOf', { subject: failure.story.subject }),
-    showsHistory && t('story.letters'),
+    showsHistory && hasActivityLetters(failure.story) && t('story.letters'),
   ]
   return (
     <>
@@ -92,6 +93,7 @@ export function Failure(props: {
           calls={measurements?.links}
           isEditable={isCurrent}
           failure={isOverload(result) ? undefined : failure}
+          hidesRates={!isOverload(result)}
           causes={
             failure?.isConclusive ? failure.places : step ? [{ type: 'step', step }] : undefined
           }
