@@ -35,6 +35,12 @@ test('seeded times follow the clock, and a late table appears', { timeout: 60_00
   const { done, recorded } = await live.done
   expect(shown.shapes).toMatchObject([{ table: 'coupons' }, { table: 'orders', columns: ['id'] }])
   expect(shown.changes?.at(-1)).toMatchObject({ table: 'orders', after: ['1'] })
-  const { result } = await supervisor.run(recorded!).done
+  const { run, result } = await supervisor.run(recorded!).done
   expect(result.fingerprint).toBe(done.result.fingerprint)
+  // A query about the recording has its date, in a service's database and in that of the trace.
+  for (const service of ['server', null]) {
+    const sql = "select until - now() between '23 hours' and '1 day' from coupons"
+    const answer = await supervisor.query(run, recorded!, { service, at: null, sql, rows: 1 })
+    expect(answer, `${service}`).toMatchObject({ rows: [['t']] })
+  }
 })

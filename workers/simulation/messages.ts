@@ -1,4 +1,5 @@
 import type { LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
+import type { RunDate } from '../../app/model/protocol/run-epoch.ts'
 import type { TraceLane } from '../../app/model/trace/format.ts'
 import type { MachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
 import type { SharedTraceMemory } from '../../app/simulation/threads/trace-memory.ts'
@@ -22,6 +23,7 @@ export type SimulationThreadMessage =
       readonly run: number
       readonly databases: readonly ArchivedDatabase[]
       readonly result: ArchivedRunResult
+      readonly dates: readonly RunDate[]
     }
   | { readonly type: 'report'; readonly report: LabProcessReport }
 

@@ -3,6 +3,7 @@
  * the result.
  */
 
+import { listRunDates } from '../../app/model/protocol/run-epoch.ts'
 import { defaultRunLimits } from '../../app/model/protocol/run-limits.ts'
 import type {
   RunActivity,
@@ -125,7 +126,13 @@ export async function executeSingleRun(
         ),
       }
     : {}
-  post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
+  post({
+    type: 'seal',
+    run,
+    databases: archivedDatabases,
+    result: { checks, metrics, virtualMs },
+    dates: listRunDates(session.live?.recording),
+  })
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)
   const replayData = { faults: session.faults, messages, batches: recorder.batches }
   post(

@@ -1,5 +1,7 @@
 /** A finished run as it is stored for queries, with everything needed to reconstruct its tables. */
+
 import { concealRow } from '../../app/analysis/overview/operator-view.ts'
+import type { RunDate } from '../../app/model/protocol/run-epoch.ts'
 import type { RunResult } from '../../app/model/protocol/run-types.ts'
 import { createTraceChunkViews, type TraceLane } from '../../app/model/trace/format.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
@@ -38,6 +40,7 @@ export interface ArchivedRun {
   readonly databases: readonly ArchivedDatabase[]
   readonly trace: ArchivedTrace
   readonly result: ArchivedRunResult
+  readonly dates: readonly RunDate[]
 }
 
 /** Creates a reader for an archived trace. */

@@ -1,3 +1,4 @@
+import { findDatabaseClockUs } from '../../app/model/protocol/run-epoch.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { getServiceOfInstance } from '../../app/model/trace/fault-target-names.ts'
 import type { RunTableSource } from '../../app/simulation/judging/checks/postgres-copy-format.ts'
@@ -67,7 +68,7 @@ export class ArchivedRunQueryExecutor {
     if (database === undefined) {
       return createFailedQueryOutcome({ message: explainMissingDatabase(service, archived) })
     }
-    const timeUs = getTimeUs(this.#getSource(archived, concealsFaults), at)
+    const timeUs = getClockUs(archived, this.#getSource(archived, concealsFaults), at)
     return this.#withDatabaseAt(database, at, (replay, isOpen) => {
       const { port } = replay.database
       if (earlierScripts) addAgeIfNeeded(replay.database, [...earlierScripts, sql])
@@ -106,7 +107,7 @@ export class ArchivedRunQueryExecutor {
         sql,
         rows,
         at: at === null ? null : row,
-        timeUs: getTimeUs(source, row),
+        timeUs: getClockUs(archived, source, row),
         tables,
         onStart: this.#onQueryStart,
       })
@@ -190,5 +191,5 @@ const createLogLimitProblem = (firstOmittedEvent: number) => ({
   message: `The statement log is full and ends at event ${firstOmittedEvent - 1}. Select that event or an earlier one.`,
 })
 
-const getTimeUs = ({ reader }: RunTableSource, row: number): number =>
-  row === 0 ? 0 : reader.time(row)
+const getClockUs = ({ dates }: ArchivedRun, { reader }: RunTableSource, row: number): number =>
+  findDatabaseClockUs(dates, row === 0 ? 0 : reader.time(row))

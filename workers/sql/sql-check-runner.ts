@@ -1,6 +1,7 @@
 /** Evaluates a lab's SQL checks on the run that has just ended, in the simulation thread. */
 
 import type { NameChange } from '../../app/model/lab/name-changes.ts'
+import { findDatabaseClockUs, listRunDates } from '../../app/model/protocol/run-epoch.ts'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import type { TableRowChange } from '../../app/model/trace/format.ts'
 import { restoreName, selectNames } from '../../app/simulation/judging/checks/original-names.ts'
@@ -104,7 +105,8 @@ export class SqlCheckRunner {
     if (readsMetrics) session.noteMetricsRead()
     const metrics = readsMetrics ? session.totals() : {}
     const source = { reader: session.reader(session.sim.recorder.visibleRows), checks: [], metrics }
-    return this.#database.loadRun({ source, queries, tables, timeUs: session.sim.now })
+    const timeUs = findDatabaseClockUs(listRunDates(session.live?.recording), session.sim.now)
+    return this.#database.loadRun({ source, queries, tables, timeUs })
   }
 
   /**
