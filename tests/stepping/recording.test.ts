@@ -169,6 +169,9 @@ test('describes increments, bare conditions, and special objects', async () => {
     'x = x.searchParams',
     'x = [[1, , 2], new Map().keys()]',
     "x = Object.assign(new Error('a', { cause: 1 }), { code: 'E' })",
+    "x = Object.assign(new Error(), { name: 'HttpError', status: 409, detail: undefined })",
+    "x = /(?<id>[0-9]+)/.exec('order-7')",
+    'x = Object.assign(new Map([[1, 2]]), { hits: 3 })',
     'x = Object.assign(counts, { counts })',
     "x = [Buffer.from('Größe'), Buffer.from([0, 1])]",
   ]
@@ -185,6 +188,9 @@ test('describes increments, bare conditions, and special objects', async () => {
       "x = URLSearchParams { pairs: [['a', '1']] }",
       "x = [[1, (empty), 2], Map Iterator]",
       "x = Error: a { code: 'E', cause: 1 }",
+      "x = HttpError { status: 409 }",
+      "x = ['7', '7'] { groups: { id: '7' }, index: 6, input: 'order-7' }",
+      "x = assign(Map(1) { 1 => 2 }, { hits: 3 }) = Map(1) { 1 => 2 } { hits: 3 }",
       "x = { a: 2, counts: (circular) }",
       "x = [Buffer(7) 'Größe', Buffer(2) [0, 1]]",
     ]

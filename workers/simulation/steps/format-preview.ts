@@ -26,6 +26,8 @@ const clientObjects: readonly { has: readonly string[]; shows: readonly string[]
   { has: ['_events', 'release'], shows: [] },
   { has: ['finalized', 'env'], shows: [] },
 ]
+/** These come first, however many other fields an error or a match has. */
+const mainFields = ['code', 'cause', 'groups']
 const temporalClassPattern = /^(Instant|Duration|ZonedDateTime|Plain\w+)$/
 const identifierPattern = /^[#A-Za-z_$][\w$]*$|^\d+$/
 
@@ -36,6 +38,9 @@ function formatString(text: string, length: number): string {
   const json = JSON.stringify(shown)
   return shown.includes("'") ? json : `'${json.slice(1, -1).replaceAll('\\"', '"')}'`
 }
+
+const formatKey = (key: string): string =>
+  identifierPattern.test(key) ? key : formatString(key, minStringLength)
 
 /** The text ends with the first item that exceeds `length`. */
 export function formatPreview(
@@ -63,19 +68,38 @@ export function formatPreview(
     if (text.length >= length) break
     if (count++ > 0) text += ', '
     if (kind === 'map') text += `${formatPreview(reader, key, minStringLength, path)} => `
-    else if (kind === 'object') {
-      const label = key as string
-      text += `${identifierPattern.test(label) ? label : formatString(label, minStringLength)}: `
-    }
+    else if (kind === 'object') text += `${formatKey(key as string)}: `
     text += formatPreview(reader, item, length - text.length, path)
   }
   if (count < size) text += count > 0 ? ', …' : '…'
-  if (kind === 'array')
-    return name || count < size ? `${name || 'Array'}(${size}) [${text}]` : `[${text}]`
   const body = text === '' ? '{}' : `{ ${text} }`
-  if (kind !== 'object') return `${name}(${size}) ${body}`
-  if (name === '') return body
-  return size === 0 ? name : `${name} ${body}`
+  if (kind === 'object') {
+    if (name === '') return body
+    return size === 0 ? name : `${name} ${body}`
+  }
+  const added = ArrayBuffer.isView(object) ? [] : reader.listAddedFields(object)
+  const fields = formatAddedFields(reader, path, added, length)
+  if (kind !== 'array') return `${name}(${size}) ${body}${fields}`
+  return `${name || count < size ? `${name || 'Array'}(${size}) ` : ''}[${text}]${fields}`
+}
+
+/** Returns a suffix. It has its own room, so that many items or a long message cannot hide it. */
+function formatAddedFields(
+  reader: ValueReader,
+  path: readonly object[],
+  fields: Iterable<readonly [string, unknown]>,
+  length: number,
+): string {
+  const present = [...fields].filter(([, value]) => value !== undefined && value !== missingValue)
+  if (present.length === 0) return ''
+  if (path.length > maxDepth) return ' { … }'
+  const isMain = ([key]: readonly [string, unknown]): boolean => mainFields.includes(key)
+  const parts: string[] = []
+  for (const field of present.sort((a, b) => Number(isMain(b)) - Number(isMain(a)))) {
+    if (!isMain(field) && parts.join(', ').length >= Math.max(length / 2, minStringLength)) break
+    parts.push(`${formatKey(field[0])}: ${formatPreview(reader, field[1], minStringLength, path)}`)
+  }
+  return ` { ${parts.join(', ')}${parts.length < present.length ? ', …' : ''} }`
 }
 
 /** Omits the bookkeeping of the bundled clients, which remains visible in the expanded value. */
@@ -141,15 +165,28 @@ function formatSpecialObject(
     const read = (key: string): unknown => Reflect.get(RegExp.prototype, key, object)
     return `/${read('source')}/${flagNames.map((key, at) => (read(key) ? 'dgimsuvy'[at] : '')).join('')}`
   }
-  if (!types.isNativeError(object)) return Unreadable.describe(object)
-  const message = reader.readProperty(object, 'message')
-  if (typeof message !== 'string') return name
+  return types.isNativeError(object)
+    ? formatError(reader, path, name, length)
+    : Unreadable.describe(object)
+}
+
+function formatError(
+  reader: ValueReader,
+  path: readonly object[],
+  className: string,
+  length: number,
+): string {
+  const error = path.at(-1)!
+  const read = (key: string): unknown => reader.readProperty(error, key)
+  // The constructors define `cause` and `errors` as properties that are not enumerable.
+  const known = ['code', 'cause', 'errors'].map((key) => [key, read(key)] as const)
+  const fields = new Map([...known, ...reader.listAddedFields(error)])
+  for (const key of ['name', 'message']) fields.delete(key)
+  const [ownName, message] = [read('name'), read('message')]
+  // The `name` of the errors of `pg` is only 'error'.
+  const name = className === 'Error' && typeof ownName === 'string' ? ownName : className
+  const suffix = formatAddedFields(reader, path, fields, length)
+  if (typeof message !== 'string') return name + suffix
   const limit = Math.max(2 * length, minStringLength)
-  const details = (path.length > maxDepth ? [] : ['code', 'cause']).flatMap((key) => {
-    const detail = reader.readProperty(object, key)
-    if (detail === missingValue || detail === undefined) return []
-    return `${key}: ${formatPreview(reader, detail, minStringLength, path)}`
-  })
-  const suffix = details.length > 0 ? ` { ${details.join(', ')} }` : ''
   return `${name}: ${message.slice(0, limit).replaceAll('\n', ' ')}${message.length > limit ? '…' : ''}${suffix}`
 }

@@ -150,6 +150,15 @@ export class ValueReader {
     return { kind: 'object', size, entries }
   }
 
+  /** Lists the properties of an array, a map, a set, or an error that are not its items. */
+  listAddedFields(object: object): [string, unknown][] {
+    const isArray = Array.isArray(object)
+    if (isArray && object.length > maxListedKeys) return []
+    const keys = Object.keys(object).filter((key) => !isArray || !/^\d+$/.test(key))
+    const own = keys.map((key): [string, unknown] => [key, this.readProperty(object, key)])
+    return [...own, ...this.#listFields(object)]
+  }
+
   #listFields(object: object): [string, unknown][] {
     const fields: [string, unknown][] = []
     for (let at = getPrototypeOf(object); at && !types.isProxy(at); at = getPrototypeOf(at)) {
