@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { searchOrders, viewOrderSteps } from '../../app/judge/plan-orders.ts'
-import type { OrderViews, SessionView } from '../../app/model/protocol/order-types.ts'
+import type { LevelResult, OrderViews, SessionView } from '../../app/model/protocol/order-types.ts'
+import { addOrderSentences } from '../../workers/cli/output/order-report.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
@@ -170,9 +171,12 @@ test('runs statements outside a transaction, and only at the level that they set
   expect((await search(mixed)).levels).toMatchObject([{ level: 'mixed', verdict: 'failed' }])
 })
 
+const listWaits = (level: LevelResult): string[] =>
+  addOrderSentences(level).findings[0]!.simplest.steps.flatMap(({ wait }) => wait?.text ?? [])
+
 test('names the mode and the holder of each wait, also in a queue', async () => {
   const { levels } = await search(readCommitted + readExample('blocking-migration'))
-  const waits = levels[0]!.findings[0]!.simplest.steps.flatMap(({ wait }) => wait?.text ?? [])
+  const waits = listWaits(levels[0]!)
   expect(waits).toEqual([
     'Waits for AccessExclusiveLock on orders, on which session report holds AccessShareLock.',
     'Waits for AccessShareLock on orders, behind the request of session migration for AccessExclusiveLock.',
@@ -184,8 +188,7 @@ test('names the table and the holder when a foreign key has locked the parent', 
   const { levels } = await search(`${readCommitted}${accounts}
     create table orders (id serial primary key, account integer references accounts);
     -- Session 1\n${session}\n-- Session 2\n${session}`)
-  const { kind, simplest } = levels[0]!.findings[0]!
-  expect([kind, simplest.steps.find(({ wait }) => wait)!.wait!.text]).toEqual([
+  expect([levels[0]!.findings[0]!.kind, listWaits(levels[0]!)[0]]).toEqual([
     'deadlock',
     'Waits for a row of accounts that session 1 has locked or written (ShareLock on the transaction of session 1).',
   ])
@@ -196,7 +199,7 @@ test('names the row, and says that a foreign key needs it', async () => {
     create table orders (account integer references accounts);
     -- session owner\nselect from accounts where id = 2 for update;
     -- session buyer\ninsert into orders values (2);`)
-  expect(levels[0]!.findings[0]!.simplest.steps.flatMap(({ wait }) => wait?.text ?? [])).toEqual([
+  expect(listWaits(levels[0]!)).toEqual([
     'Waits for the row of accounts with id = 2, which session owner has locked or written (ShareLock on the transaction of session owner). The check of a foreign key locks that row FOR KEY SHARE.',
   ])
 })

@@ -32,14 +32,38 @@ export interface TableRows extends TextRows {
   readonly omitsUnchanged?: true
 }
 
+/** A session waits for a row through a lock of one of these types. */
+export const rowLockTypes: readonly string[] = ['transactionid', 'tuple', 'spectoken']
+
 export interface OrderWait {
   /** As in `pg_locks`. Both are absent if the session does not wait for a lock. */
   readonly type?: string
   readonly mode?: string
   /** The names of the sessions that hold the lock, or that are ahead in its queue. */
   readonly holders: readonly string[]
-  /** A sentence that names all of these. */
-  readonly text: string
+  /** The tables that the lock can belong to. PostgreSQL does not always record that of a row. */
+  readonly tables?: readonly string[]
+  /** The primary key of a row, such as `id = 1`, or the key of an advisory lock. */
+  readonly key?: string
+  /** For a lock on a table, the strongest mode that the holders have or request. */
+  readonly blockingMode?: string
+  /** Present if the holders are only ahead in the queue. */
+  readonly isQueued?: true
+  /** Present if the check of a foreign key needs the row. */
+  readonly isForeignKey?: true
+}
+
+/** The rows of a statement, those of a table, or the number of a large table's unchanged rows. */
+export type ObservedSubject =
+  | { readonly kind: 'line'; readonly line: number }
+  | { readonly kind: 'table' | 'unchanged'; readonly table: string }
+
+/** How one serial order differs from an anomaly. */
+export interface SerialDifference {
+  /** The names of the sessions, in the order in which they run. */
+  readonly sessions: readonly string[]
+  /** The first values that differ. `rows` is null if there are none. */
+  readonly values: readonly { readonly subject: ObservedSubject; readonly rows: string | null }[]
 }
 
 /** What a statement did until it finished, waited, or paused. */
@@ -72,8 +96,8 @@ export interface ShownOrder {
   readonly tables: readonly TableRows[]
   /** The first query of the invariant that does not hold afterward. */
   readonly brokenInvariant?: { readonly line: number; readonly sql: string }
-  /** For an anomaly, each sentence says how one serial order differs. */
-  readonly serialDifferences?: readonly string[]
+  /** Present for an anomaly. */
+  readonly serialDifferences?: readonly SerialDifference[]
 }
 
 export interface OrderFinding {

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { formatOrderWait } from '../../../app/judge/order-wording.ts'
 import type { OrderStep } from '../../../app/model/protocol/order-types.ts'
 import { HighlightedCode } from '../../base/controls/HighlightedCode.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -92,7 +93,9 @@ function StepResult({ step }: { step: OrderStep }) {
     return (
       <p className="step-wait">
         <Icon name={state === 'pauses' ? 'pause' : 'lock'} size={13} />
-        {wait?.text ?? t('orders.pauses', { isBetweenLocks: `${isBetweenLocks}` })}
+        {wait
+          ? formatOrderWait(t, wait)
+          : t('orders.pauses', { isBetweenLocks: `${isBetweenLocks}` })}
       </p>
     )
   const { columns, rows } = result

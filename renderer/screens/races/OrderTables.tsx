@@ -1,6 +1,7 @@
 /** The rows below an order: those that each session sees after a step, or those that remain. */
 
 import { useEffect, useRef } from 'react'
+import { formatSerialDifference } from '../../../app/judge/order-wording.ts'
 import type {
   OrderProblem,
   OrderStep,
@@ -52,8 +53,8 @@ export function OrderOutcome({ order }: { order: ShownOrder }) {
       {order.serialDifferences && (
         <div>
           <h3>{t('races.serialOrders')}</h3>
-          {order.serialDifferences.map((sentence) => (
-            <p key={sentence}>{sentence}</p>
+          {order.serialDifferences.map((difference) => (
+            <p key={difference.sessions.join()}>{formatSerialDifference(t, difference)}</p>
           ))}
         </div>
       )}

@@ -6,7 +6,7 @@ import { orderLimits } from '../../../app/model/protocol/order-types.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { readLimitedText } from '../args/read-text-argument.ts'
 import { UsageError } from '../args/usage-error.ts'
-import { formatOrderReport, formatTriedOrders } from '../output/order-report.ts'
+import { addOrderSentences, formatOrderReport } from '../output/order-report.ts'
 import { groupDigits } from '../output/table.ts'
 import { reportVerdict } from '../output/violation-exit-code.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
@@ -34,7 +34,7 @@ export async function executeRaceCommand(
   const [first] = error === null ? levels : []
   if (json) {
     const decided = { verdict: first?.verdict ?? null, level: first?.level ?? null }
-    const described = levels.map((level) => ({ ...level, tried: formatTriedOrders(level) }))
+    const described = levels.map(addOrderSentences)
     await terminal.print(JSON.stringify({ ...decided, sessions, levels: described, error }))
   }
   if (first === undefined) {

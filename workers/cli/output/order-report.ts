@@ -6,6 +6,8 @@ import type { OrderTranslator } from '../../../app/judge/order-wording.ts'
 import {
   describeTriedOrders,
   formatOrderLevel,
+  formatOrderWait,
+  formatSerialDifference,
   summarizeOrders,
 } from '../../../app/judge/order-wording.ts'
 import type {
@@ -36,7 +38,7 @@ function formatRows({ rows }: TextRows): string {
 function formatStepResult(step: OrderStep): string | null {
   const { state, result, error, wait, isBetweenLocks } = step
   if (state === 'pauses') return `… ${t('orders.pauses', { isBetweenLocks: `${isBetweenLocks}` })}`
-  if (wait) return `… ${wait.text}`
+  if (wait) return `… ${formatOrderWait(t, wait)}`
   if (error) return `✗ ${error.message} (${error.code})`
   if (result!.columns.length > 0) return `→ ${formatRows(result!)}`
   return /\d$/.test(result!.tag) ? `→ ${result!.tag}` : null
@@ -56,7 +58,8 @@ function formatOrder(sessions: readonly string[], order: ShownOrder, width: numb
   })
   const { brokenInvariant: broken } = order
   const invariant = broken ? [`${t('orders.brokenInvariant', broken)} ${broken.sql}`] : []
-  const notes = [...tables, ...invariant, ...(order.serialDifferences ?? [])]
+  const serial = order.serialDifferences?.map((it) => formatSerialDifference(t, it)) ?? []
+  const notes = [...tables, ...invariant, ...serial]
   const wrapped = notes.flatMap((note) => wrapText(note, width - 2)).map((line) => `  ${line}`)
   return [...formatColumns(sessions, entries, width), '', ...wrapped]
 }
@@ -72,9 +75,22 @@ function formatSummary(terminal: Terminal, result: LevelResult): string {
   return `${terminal.style(style, mark)} ${level} ${summarizeOrders(t, result)}`
 }
 
-export function formatTriedOrders(result: LevelResult): string {
+function formatTriedOrders(result: LevelResult): string {
   const advice = result.incomplete === 'limit' ? ' Use --max to raise it.' : ''
   return describeTriedOrders(t, result) + advice
+}
+
+/** Returns a level for `--json`, which also has the sentences of the report. */
+export function addOrderSentences(level: LevelResult) {
+  const findings = level.findings.map(({ simplest, ...finding }) => {
+    const steps = simplest.steps.map(({ wait, ...step }) => ({
+      ...step,
+      wait: wait && { ...wait, text: formatOrderWait(t, wait) },
+    }))
+    const serialDifferences = simplest.serialDifferences?.map((it) => formatSerialDifference(t, it))
+    return { ...finding, simplest: { ...simplest, steps, serialDifferences } }
+  })
+  return { ...level, findings, tried: formatTriedOrders(level) }
 }
 
 export function formatOrderReport(terminal: Terminal, { sessions, levels }: OrderReport): string[] {

@@ -1,11 +1,8 @@
-/** Says for what a session waits, in which mode, and who is in its way. */
+/** Finds out for what a session waits, in which mode, and who is in its way. */
 
-import { formatList } from '../../../model/lab/name-suggestions.ts'
-import type { OrderWait } from '../../../model/protocol/order-types.ts'
+import { type OrderWait, rowLockTypes } from '../../../model/protocol/order-types.ts'
 import { lockModes } from '../wire/cluster-interface.ts'
 import type { OrderDatabase } from './order-database.ts'
-
-const rowLockTypes = ['transactionid', 'tuple', 'spectoken']
 
 /** The mode of a tuple lock in `pg_locks` stands for a row-level mode. */
 const keyShareMode = 'AccessShareLock'
@@ -44,12 +41,11 @@ function narrowTables(candidates: readonly string[], sql: string): readonly stri
 
 export function describeWait(database: OrderDatabase, processId: number, sql: string): OrderWait {
   const lock = database.port.findAwaitedLock(processId)
-  if (lock === null) return { holders: [], text: 'Waits for another transaction to end.' }
+  if (lock === null) return { holders: [] }
   const { type, mode, key, relationIds, blockerIds, isQueued } = lock
   const holders = blockerIds.flatMap(
     (id) => database.file.sessions[database.processIds.indexOf(id)]?.name ?? [],
   )
-  const who = formatList(holders.map((name) => `session ${name}`))
   const [names, modes] = database.observe(`
     select relname, relkind from pg_class where oid = any ('{${relationIds}}') and relkind <> 'i' order by 1;
     select pid, mode, granted from pg_locks
@@ -57,33 +53,29 @@ export function describeWait(database: OrderDatabase, processId: number, sql: st
   const candidates = names!.rows
     .filter(([, kind]) => kind !== 'S' || type === 'relation')
     .map(([name]) => name!)
-  const tables = narrowTables(candidates, sql).join(' or ')
+  const tables = narrowTables(candidates, sql)
   // A session can hold several modes, of which the strongest one is in the way.
   const theirs = modes!.rows
     .filter(([, , granted]) => (granted === 't') !== isQueued)
     .map(([, held]) => held!)
     .sort((a, b) => lockModes.indexOf(a) - lockModes.indexOf(b))
     .at(-1)
-  let text = `Waits for ${mode} on a lock of the type ${type}, which is held by ${who}.`
-  if (rowLockTypes.includes(type)) {
-    const subject = type === 'tuple' ? 'the row' : `the transaction of ${who}`
-    const row = findAwaitedRow(database, processId)
-    const table = row?.table ?? tables
-    const name = row?.key
-      ? `the row of ${table} with ${row.key}, which`
-      : `a row${table && ` of ${table}`} that`
-    text = `Waits for ${name} ${who} has locked or written (${mode} on ${subject}).`
-    if (row?.mode === keyShareMode && !/\bkey\s+share\b/i.test(sql))
-      text += ' The check of a foreign key locks that row FOR KEY SHARE.'
-  } else if (type === 'virtualxid')
-    text = `Waits for the transaction of ${who} to end (${mode} on it).`
-  else if (type === 'advisory')
-    text = `Waits for ${mode} on the advisory lock ${key}, which is held by ${who}.`
-  else if (type === 'relation') {
-    const obstacle = isQueued
-      ? `, behind the request of ${who} for ${theirs}`
-      : `, on which ${who} ${holders.length > 1 ? 'hold' : 'holds'} ${theirs}`
-    text = `Waits for ${mode} on ${tables || 'an index'}${obstacle}.`
+  const wait = { type, mode, holders }
+  if (type === 'advisory') return { ...wait, key: String(key) }
+  if (type === 'relation')
+    return {
+      ...wait,
+      tables,
+      ...(theirs && { blockingMode: theirs }),
+      ...(isQueued && { isQueued }),
+    }
+  if (!rowLockTypes.includes(type)) return wait
+  const row = findAwaitedRow(database, processId)
+  const isForeignKey = row?.mode === keyShareMode && !/\bkey\s+share\b/i.test(sql)
+  return {
+    ...wait,
+    tables: row ? [row.table] : tables,
+    ...(row?.key && { key: row.key }),
+    ...(isForeignKey && { isForeignKey }),
   }
-  return { type, mode, holders, text }
 }

@@ -1,7 +1,11 @@
 /** What an order has read and left behind, in a form that can be compared with another order. */
 
-import { formatList } from '../../../model/lab/name-suggestions.ts'
-import type { TableRows, TextRows } from '../../../model/protocol/order-types.ts'
+import type {
+  ObservedSubject,
+  SerialDifference,
+  TableRows,
+  TextRows,
+} from '../../../model/protocol/order-types.ts'
 import type { ExecutedStep } from './execute-order.ts'
 import type { OrderDatabase } from './order-database.ts'
 
@@ -9,8 +13,7 @@ import type { OrderDatabase } from './order-database.ts'
 export interface Observation extends TextRows {
   /** It is the same in every order. */
   readonly id: string
-  /** Completes a sentence such as "line 4 returns …" or "accounts has …". */
-  readonly subject: string
+  readonly subject: ObservedSubject
   readonly tag?: string
 }
 
@@ -88,7 +91,8 @@ export function observeSteps(
       .map((step) => {
         const { result = { columns: [], rows: [], tag: step.error!.code }, position, line } = step
         const rows = step.result ? sortAggregates(step) : []
-        return { ...result, rows, id: `${session} ${position}`, subject: `line ${line} returns` }
+        const subject = { kind: 'line', line: line! } as const
+        return { ...result, rows, id: `${session} ${position}`, subject }
       }),
   )
 }
@@ -98,11 +102,15 @@ export function observeTables(
   tables: readonly TableRows[],
 ): Observation[] {
   const unchanged = database.summarizeUnchangedRows(tables).map(([name, count, hash]) => {
-    const subject = `${name} keeps, as its number of unchanged rows,`
+    const subject = { kind: 'unchanged', table: name! } as const
     return { id: `${name} unchanged`, subject, columns: [], rows: [[count!]], tag: hash ?? '' }
   })
   return [
-    ...tables.map((table) => ({ ...table, id: table.name, subject: `${table.name} has` })),
+    ...tables.map((table) => ({
+      ...table,
+      id: table.name,
+      subject: { kind: 'table', table: table.name } as const,
+    })),
     ...unchanged,
   ]
 }
@@ -131,8 +139,8 @@ const formatObservation = ({ id, tag, columns, rows }: Observation): string =>
 
 export const formatOutcome = (outcome: Outcome): string => outcome.map(formatObservation).join()
 
-function describeRows({ rows, columns, tag }: Observation): string {
-  if (rows.length === 0) return columns.length === 0 && tag ? tag : 'no rows'
+function describeRows({ rows, columns, tag }: Observation): string | null {
+  if (rows.length === 0) return columns.length === 0 && tag ? tag : null
   const shown = rows
     .slice(0, 5)
     .map((row) => formatRow(row))
@@ -146,9 +154,8 @@ export function formatRow(row: readonly (string | null)[]): string {
 }
 
 /** Describes the values of a serial order that differ from those of `outcome`. */
-export function describeDifferences(serial: Outcome, outcome: Outcome): string {
+export function describeDifferences(serial: Outcome, outcome: Outcome): SerialDifference['values'] {
   const known = new Set(outcome.map(formatObservation))
   const different = serial.filter((observation) => !known.has(formatObservation(observation)))
-  const parts = different.slice(0, 3).map((it) => `${it.subject} ${describeRows(it)}`)
-  return parts.length === 0 ? 'fewer statements run' : formatList(parts)
+  return different.slice(0, 3).map((it) => ({ subject: it.subject, rows: describeRows(it) }))
 }

@@ -1,6 +1,6 @@
 /** Runs the sessions one after another, and decides whether another order had the same effect. */
 
-import type { TableRows } from '../../../model/protocol/order-types.ts'
+import type { SerialDifference, TableRows } from '../../../model/protocol/order-types.ts'
 import type { TextQueryResult } from '../wire/query-as-text.ts'
 import type { Chooser, ExecutionOptions } from './execute-order.ts'
 import { followChoices, OrderExecution } from './execute-order.ts'
@@ -110,14 +110,12 @@ export class SerialOrders {
     return this.#matches.get(key)!
   }
 
-  /** Returns a sentence for each serial order. */
-  listDifferences(order: FinishedOrder, lengths: readonly number[]): string[] {
+  listDifferences(order: FinishedOrder, lengths: readonly number[]): SerialDifference[] {
     const outcome = this.#hide(order, lengths)
-    return this.list(lengths).map((serial) => {
-      const names = serial.sessions.map((session) => this.#database.file.sessions[session]!.name)
-      const differences = describeDifferences(this.#hideSerial(serial, lengths), outcome)
-      return `With ${names.length > 1 ? names.join(', then ') : `only ${names[0] ?? 'the setup'}`}: ${differences}.`
-    })
+    return this.list(lengths).map((serial) => ({
+      sessions: serial.sessions.map((session) => this.#database.file.sessions[session]!.name),
+      values: describeDifferences(this.#hideSerial(serial, lengths), outcome),
+    }))
   }
 
   #run(sessions: readonly number[], options: ExecutionOptions): FinishedOrder {
