@@ -40,5 +40,5 @@ test('skips layout requests that were canceled', () => {
   worker.answer({ data: map })
   expect(worker.tasks.map(({ system }) => system.parties.length)).toEqual([1, 5])
   expect(completed).toEqual([1, 5])
-  expect(getCachedMapLayout(createSystem(5), stage)).toBe(map)
+  expect(getCachedMapLayout({ system: createSystem(5), stage })).toBe(map)
 })

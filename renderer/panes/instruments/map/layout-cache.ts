@@ -1,6 +1,6 @@
 /** Caches layouts by system and viewport size, so that a system keeps its map from run to run. */
 import type { MapLayout } from './layout/layout-types.ts'
-import type { MapViewportSize, SystemTopology } from './layout/topology.ts'
+import type { MapViewportSize } from './layout/topology.ts'
 import type { MapLayoutTask } from './layout.worker.ts'
 import LayoutWorker from './layout.worker.ts?worker'
 
@@ -28,15 +28,12 @@ export const roundMapViewport = ({ width, height }: MapViewportSize): MapViewpor
   height: Math.max(160, Math.floor(height / stepPx) * stepPx),
 })
 
-const getCacheKey = (system: SystemTopology, stage: MapViewportSize): string =>
-  JSON.stringify([stage, system])
+const getCacheKey = ({ system, stage, basis }: MapLayoutTask): string =>
+  JSON.stringify([stage, system, basis])
 
 /** Returns the cached layout, or undefined if it has not been computed. */
-export function getCachedMapLayout(
-  system: SystemTopology,
-  stage: MapViewportSize,
-): MapLayout | undefined {
-  return cache.get(getCacheKey(system, stage))
+export function getCachedMapLayout(task: MapLayoutTask): MapLayout | undefined {
+  return cache.get(getCacheKey(task))
 }
 
 /**
@@ -57,8 +54,7 @@ function processNext(): void {
   if (current !== undefined) return
   current = queue.shift()
   if (current === undefined) return
-  const { system, stage } = current.task
-  const cached = getCachedMapLayout(system, stage)
+  const cached = getCachedMapLayout(current.task)
   if (cached === undefined) getWorker().postMessage(current.task)
   else finish(cached)
 }
@@ -74,9 +70,8 @@ function getWorker(): Worker {
   if (worker !== undefined) return worker
   worker = new LayoutWorker()
   worker.addEventListener('message', ({ data }: MessageEvent<MapLayout>) => {
-    const { system, stage } = current!.task
     if (cache.size >= maxCacheSize) cache.delete(cache.keys().next().value!)
-    cache.set(getCacheKey(system, stage), data)
+    cache.set(getCacheKey(current!.task), data)
     finish(data)
   })
   worker.addEventListener('error', () => {

@@ -1,3 +1,4 @@
+import { chooseLayoutBasis } from './layout-basis.ts'
 import { useEffect, useMemo, useState } from 'react'
 import type { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
 import { isRunLive, type RunState } from '../../../workspace/current-run/run-state.ts'
@@ -58,21 +59,32 @@ function useTopology(): SystemTopology | null {
 export function useSystemMapLayout(widthPx: number, heightPx: number): MapLayout | null {
   const system = useTopology()
   const key = useRun(getTopologyKey)
+  const lab = useRun(({ runRequest }) => runRequest?.lab ?? '')
+  const isFinished = useRun(({ phase, rows, reader }) => phase === 'done' && rows === reader.count)
   const [last, setLast] = useState<{ key: string; map: MapLayout } | null>(null)
   const { width, height } = roundMapViewport({ width: widthPx, height: heightPx })
   const isVisible = widthPx > 0 && heightPx > 0 && system !== null && system.parties.length > 0
-  const cached = isVisible ? getCachedMapLayout(system, { width, height }) : undefined
+  const basis = useMemo(
+    () =>
+      isVisible
+        ? chooseLayoutBasis(lab, { system, stage: { width, height } }, isFinished)
+        : undefined,
+    [isVisible, lab, system, width, height, isFinished],
+  )
+  const cached = isVisible
+    ? getCachedMapLayout({ system, stage: { width, height }, basis })
+    : undefined
   useEffect(() => {
     if (!isVisible) return
     let isCurrent = true
-    const cancel = requestMapLayout({ system, stage: { width, height } }, (map) => {
+    const cancel = requestMapLayout({ system, stage: { width, height }, basis }, (map) => {
       if (isCurrent) setLast({ key, map })
     })
     return () => {
       isCurrent = false
       cancel()
     }
-  }, [isVisible, system, width, height, key])
+  }, [isVisible, system, basis, width, height, key])
   if (!isVisible) return null
   return cached ?? (last?.key === key ? last.map : null)
 }

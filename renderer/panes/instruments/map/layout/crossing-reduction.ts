@@ -11,6 +11,8 @@ export interface LayoutColumnEntry {
   readonly next: LayoutEdgeSegment[]
   /** Edges within the same column. */
   readonly sameColumnEdges: LayoutEdgeSegment[]
+  /** The top of the entry in an earlier layout, which it keeps if there is room. */
+  pinnedY?: number
 }
 /** An edge, or the segment of it between two adjacent columns. */
 export interface LayoutEdgeSegment {

@@ -42,6 +42,7 @@ export interface MapLayoutGraph {
   readonly fixed: number
   /** True if some replicas are positioned independently because their callers differ. */
   readonly hasIndependentReplicas: boolean
+  readonly options: LayoutGraphOptions
 }
 
 /** The alternatives that the layout search tries. */
@@ -114,6 +115,7 @@ export function buildLayoutGraph(
       (above ? 0 : layoutPenalties.loadsLeft) +
       (merged ? layoutPenalties.merged : 0),
     hasIndependentReplicas: distinctIds.size > 0,
+    options,
   }
 }
 

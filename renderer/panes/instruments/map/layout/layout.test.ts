@@ -1,12 +1,12 @@
 // @module-tag slow
 /** Checks the layouts of recorded lab systems and some larger systems for visual defects. */
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { computeMapLayout } from './layout.ts'
 import type { MapCardLayout, MapLayout } from './layout-types.ts'
 import { findMapCardForEndpoint, findMessagePath, type MapEndpoint } from './message-path.ts'
 import { flattenSvgPath, type PathPoint } from './path-sampling.ts'
 import recorded from './systems.jsonl?raw'
-import type { SystemTopology } from './topology.ts'
+import type { MapNode, MapViewportSize, SystemTopology } from './topology.ts'
 
 const systems = recorded
   .trimEnd()
@@ -140,4 +140,66 @@ test('gives leftover space to databases without removing detail lines or moving 
     if (deep.cards.some(({ disk }, index) => disk > plain.cards[index]!.disk)) deepened++
   }
   expect(deepened).toBeGreaterThan(5)
+})
+
+describe('a later run of a system', () => {
+  const stage = { width: 740, height: 580 }
+  const listPlaces = ({ cards }: MapLayout): string[] =>
+    cards
+      .filter(({ kind }) => kind !== 'load')
+      .map(({ name, replica, x, y }) => `${name} ${replica} ${x.toFixed()} ${y.toFixed()}`)
+      .sort()
+
+  /** Returns the longest way that a card has moved, as a share of the map's size. */
+  const measureMove = (before: MapLayout, after: MapLayout): number =>
+    Math.max(
+      ...after.cards.map(({ nodeId, replica, x, y }) => {
+        const card = before.cards.find((it) => it.nodeId === nodeId && it.replica === replica)
+        if (card === undefined) return 0
+        return Math.hypot(
+          x / after.width - card.x / before.width,
+          y / after.height - card.y / before.height,
+        )
+      }),
+    )
+
+  test('keeps the cards in place', () => {
+    const moved: string[] = []
+    for (const system of systems) {
+      const { name, parties, links } = system
+      const before = computeMapLayout(system, stage)
+      const reversed = { parties: parties.toReversed(), links: links.toReversed() }
+      expect(listPlaces(computeMapLayout(reversed, stage, { system, stage })), name).toEqual(
+        listPlaces(before),
+      )
+
+      const last = parties.at(-1)!.id
+      const to = parties.find(({ kind, replicas = 1 }) => kind === 'service' && replicas === 1)?.id
+      const changes: Record<string, [SystemTopology, MapViewportSize]> = {
+        'a bar': [system, { ...stage, height: 540 }],
+        'a missing node': [
+          {
+            parties: parties.slice(0, -1),
+            links: links.filter((it) => it.from !== last && it.to !== last),
+          },
+          stage,
+        ],
+      }
+      if (to !== undefined) {
+        const you: MapNode = { id: 'load:you', name: 'you', kind: 'load' }
+        const link = { from: you.id, to, between: [[1, 1]] } as const
+        changes['a client'] = [{ parties: [...parties, you], links: [...links, link] }, stage]
+      }
+      for (const [change, [later, size]] of Object.entries(changes)) {
+        const after = computeMapLayout(later, size, { system, stage })
+        const defects = findDefects(after, later).filter((it) => !it.includes('crosses'))
+        // The column of a missing node can close, and the others then take its room.
+        const move = change === 'a missing node' ? 0 : measureMove(before, after)
+        if (move > 0.2 || defects.length > findDefects(before, system).length)
+          moved.push(`${name}, ${change}: ${move.toFixed(2)} ${defects}`)
+      }
+    }
+    // That client would be in the way of other lines, so the map is laid out again.
+    expect(moved).toEqual([expect.stringMatching(/^global-load-balancing, a client: [\d.]+ $/)])
+  })
 })

@@ -3,6 +3,7 @@
  * shows. Systems are small, so the algorithm scores candidate layouts and selects the cheapest.
  */
 
+import { adaptLayout, growCanvas } from './adapt-layout.ts'
 import { layoutPenalties, mapDimensionsPx, referenceMapViewport } from './constants.ts'
 import { buildMapEdgePaths } from './edge-paths.ts'
 import { LayoutEdgeRoutes } from './edge-routes.ts'
@@ -15,7 +16,7 @@ import {
   positionLayoutCards,
 } from './positions.ts'
 import { chooseBestWrap, isLargeSystem, searchBestMapLayout } from './search-best-layout.ts'
-import type { MapViewportSize, SystemTopology } from './topology.ts'
+import type { LayoutBasis, MapViewportSize, SystemTopology } from './topology.ts'
 
 /** More spare rows would make a database look empty at the start of a run. */
 const maxSpareRows = 4
@@ -47,20 +48,47 @@ function layOutLargeSystem(system: SystemTopology, stage: MapViewportSize): MapL
 }
 
 /**
- * Lays out a system that has at least one node. The result is deterministic for a given system and
- * viewport.
+ * Lays out a system that has at least one node. If possible, its cards keep the places that they
+ * have in the layout of `basis`. The result depends only on the arguments.
  */
-export function computeMapLayout(system: SystemTopology, stage: MapViewportSize): MapLayout {
-  if (isLargeSystem(system)) return toMapLayout(addSpareRows(layOutLargeSystem(system, stage)), 1)
+export function computeMapLayout(
+  system: SystemTopology,
+  stage: MapViewportSize,
+  basis?: LayoutBasis,
+): MapLayout {
+  const { plan, scale } = basis ? resizeLayout(basis, stage) : planLayout(system, stage)
+  const adapted = basis ? adaptLayout(plan, system) : plan
+  return adapted ? toMapLayout(adapted, scale) : computeMapLayout(system, stage)
+}
+
+interface ScaledLayout {
+  readonly plan: MapLayoutCandidate
+  readonly scale: number
+}
+
+/** A bar or another tab resizes the pane. The columns stay unless they would be illegible. */
+function resizeLayout(basis: LayoutBasis, stage: MapViewportSize): ScaledLayout {
+  const earlier = planLayout(basis.system, basis.stage)
+  if (stage.width === basis.stage.width && stage.height === basis.stage.height) return earlier
+  const plan = growCanvas(earlier.plan, stage)
+  if (plan === undefined) return planLayout(basis.system, stage)
+  const fits = plan.stage.width === stage.width && plan.stage.height === stage.height
+  const scaled = fits ? scaleToFit(plan, stage) : { plan, scale: 1 }
+  return { ...scaled, plan: addSpareRows(scaled.plan) }
+}
+
+function planLayout(system: SystemTopology, stage: MapViewportSize): ScaledLayout {
+  if (isLargeSystem(system))
+    return { plan: addSpareRows(layOutLargeSystem(system, stage)), scale: 1 }
   const reference = getReferenceLayout(system, referenceMapViewport)
   let best = positionLayoutCards(reference.graph, reference.layers, stage, reference.columns)!
   if (stage.width < referenceMapViewport.width || stage.height < referenceMapViewport.height) {
     const candidate = searchBestMapLayout(system, stage)
     if (candidate.cost < best.cost - layoutPenalties.moved) best = candidate
   }
-  if (best.penalties.impossible > 0) return toMapLayout(layOutOverflowing(system, best), 1)
+  if (best.penalties.impossible > 0) return { plan: layOutOverflowing(system, best), scale: 1 }
   const { plan, scale } = scaleToFit(best, stage)
-  return toMapLayout(addSpareRows(plan), scale)
+  return { plan: addSpareRows(plan), scale }
 }
 
 /** Adds as many table preview rows as possible without bending the lines between cards. */
@@ -95,10 +123,7 @@ function layOutOverflowing(
 }
 
 /** Finds the largest scale at which the layout loses no more detail lines. */
-function scaleToFit(
-  plan: MapLayoutCandidate,
-  { width, height }: MapViewportSize,
-): { plan: MapLayoutCandidate; scale: number } {
+function scaleToFit(plan: MapLayoutCandidate, { width, height }: MapViewportSize): ScaledLayout {
   const countLostDetail = ({ penalties }: MapLayoutCandidate) =>
     penalties.lostLine + penalties.lostRow + penalties.impossible
   for (const scale of [1.35, 1.25, 1.15, 1.08]) {

@@ -25,6 +25,8 @@ export interface MapLayoutCandidate {
   readonly penalties: Readonly<LayoutPenaltyCounts>
   readonly cost: number
   readonly stage: MapViewportSize
+  /** The limit on the spare rows of a database. */
+  readonly spareRows: number
 }
 const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)[]
 
@@ -145,7 +147,8 @@ export function positionLayoutCards(
   assignVerticalPositions(placedLayers, boxes, heights)
   addLayoutPositionPenalties(graph, layers, boxes, penalties)
   const cost = getCost()
-  return cost >= limit ? undefined : { graph, layers, columns, boxes, penalties, cost, stage }
+  if (cost >= limit) return undefined
+  return { graph, layers, columns, boxes, penalties, cost, stage, spareRows: maxSpareRows }
 }
 
 /** The left edges and widths of the columns. */

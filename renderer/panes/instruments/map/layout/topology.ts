@@ -45,3 +45,9 @@ export interface MapViewportSize {
   readonly width: number
   readonly height: number
 }
+
+/** An earlier map of a system, whose cards keep their places. */
+export interface LayoutBasis {
+  readonly system: SystemTopology
+  readonly stage: MapViewportSize
+}

@@ -38,6 +38,7 @@ export function assignVerticalPositions(
     }
   }
   for (const layer of layers) straighten(layer, boxes, neighbors, tops, bands)
+  if ([...boxes.keys()].some(({ pinnedY }) => pinnedY !== undefined)) return
   // The contents of each band are centered vertically.
   for (const band of [0, 1] as const) {
     const bandBoxes = [...boxes.values()].filter((box) => box.band === band)
@@ -88,6 +89,9 @@ function stackCentered(
   })
 }
 
+/** A new card or a line gives way to a pinned card. */
+const pinnedCardWeight = 1_000
+
 /** Moves items toward their neighbors' positions. Items that would overlap move as a group. */
 function pullTowardNeighbors(
   layer: PlacedLayoutLayer,
@@ -97,13 +101,19 @@ function pullTowardNeighbors(
   { heights }: LayoutBandHeights,
 ): void {
   const { items, band } = layer
-  const groups: { at: number; weight: number }[] = []
+  const groups: { at: number; weight: number; count: number }[] = []
   const offsets: number[] = []
   let offset = 0
   items.forEach((item, i) => {
     const box = boxes.get(item)!
     offsets.push(offset)
-    groups.push({ at: getPreferredY(box, neighbors.get(item)!, boxes) - offset, weight: 1 })
+    const { pinnedY, node } = item
+    const y =
+      pinnedY === undefined
+        ? getPreferredY(box, neighbors.get(item)!, boxes)
+        : pinnedY - box.topPadding
+    const weight = pinnedY !== undefined && node !== null ? pinnedCardWeight : 1
+    groups.push({ at: y - offset, weight, count: 1 })
     offset += box.h + getGapBelowLayoutSlot(items, i)
     while (groups.length > 1 && groups.at(-2)!.at > groups.at(-1)!.at) {
       const last = groups.pop()!
@@ -111,11 +121,12 @@ function pullTowardNeighbors(
       const weight = before.weight + last.weight
       before.at = (before.at * before.weight + last.at * last.weight) / weight
       before.weight = weight
+      before.count += last.count
     }
   })
   const lowest = tops[band] + heights[band] - offset
-  const starts = groups.flatMap(({ at, weight }) =>
-    Array.from({ length: weight }, () => Math.max(tops[band], Math.min(lowest, at))),
+  const starts = groups.flatMap(({ at, count }) =>
+    Array.from({ length: count }, () => Math.max(tops[band], Math.min(lowest, at))),
   )
   items.forEach((item, i) => {
     boxes.get(item)!.y = starts[i]! + offsets[i]!
@@ -143,6 +154,7 @@ function straighten(
 ): void {
   const { items, band } = layer
   items.forEach((item, i) => {
+    if (item.pinnedY !== undefined) return
     const box = boxes.get(item)!
     const above = items[i - 1] && boxes.get(items[i - 1]!)
     const below = items[i + 1] && boxes.get(items[i + 1]!)
