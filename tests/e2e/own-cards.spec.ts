@@ -8,6 +8,7 @@ test('a card is added, answered, and edited without losing its rating', async ({
   await button('Add a card').dblclick()
   await dialog.getByLabel('Question').fill('What is 2*3*4?')
   await dialog.getByLabel('Answer').fill('24')
+  await expect(dialog.getByRole('region', { name: 'Preview' })).toContainText('What is 2*3*4?')
   await expect(dialog.getByRole('alert')).toHaveText('Choose a subject to save the card.')
 
   // Closing the form and reloading the window both keep the text.
@@ -26,6 +27,25 @@ test('a card is added, answered, and edited without losing its rating', async ({
   await button('Review cards').click()
   const card = page.getByRole('article', { name: 'Card' })
   await expect(card).toBeFocused()
+  for (const text of ['-1', '[a]', '"b"']) {
+    await page.keyboard.type(text)
+    await expect(card.getByRole('textbox')).toHaveValue(text)
+    await card.getByRole('textbox').clear()
+    await card.focus()
+  }
+
+  // Undo finds a card that was edited after its rating.
+  for (const key of ['Space', '1']) await page.keyboard.press(key)
+  const progress = page.getByRole('progressbar')
+  await expect(progress).toHaveAttribute('aria-valuemax', '2')
+  await button('Edit card').click()
+  await dialog.getByLabel('Question').fill('What is 4*3*2?')
+  await button(/^Save/).click()
+  await expect(card).toContainText('What is 4*3*2?')
+  await card.press('ControlOrMeta+z')
+  await expect(progress).toHaveAttribute('aria-valuemax', '1')
+  await expect(card).toBeFocused()
+
   await page.keyboard.type('round robin uses 24 queues')
   await expect(card.getByRole('textbox')).toHaveValue('round robin uses 24 queues')
   await page.keyboard.press('ControlOrMeta+Enter')

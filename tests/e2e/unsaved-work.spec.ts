@@ -1,4 +1,5 @@
 /** The learner's work survives a second tab, a stopped server, and a stray Undo. */
+import { decodeMessageFrame } from '../../app/contract/message-codec.ts'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
@@ -79,6 +80,44 @@ test('a rating, a card, and code are saved when the server is back', async ({
   await expect(page.getByText(/the other version is in .*shop\.ts\.as-it-was-/)).toBeVisible()
   expect(read(workspace, 'shop.ts')).toContain('// offline')
   watch.allow(/ERR_CONNECTION_REFUSED|WebSocket/)
+})
+
+test('a check that the server cannot finish does not blame the answer', async ({
+  page,
+  orrery,
+  watch,
+}) => {
+  await page.goto(`${await orrery.start()}#transactional-outbox?layout=solve`)
+  const result = page.getByRole('region', { name: 'Result', exact: true })
+  await new AppPageObject(page).replaceCode('while (true);')
+  await page.getByRole('button', { name: 'Check my solution' }).click()
+  await expect(result).toContainText('Checking')
+  await orrery.stop()
+  await expect(result).toContainText('The solution could not be checked.')
+  await expect(result.getByRole('button')).toHaveCount(0)
+  watch.allow(/ERR_CONNECTION_REFUSED|WebSocket/)
+})
+
+test('Review shows no empty state before the cards and highlights arrive', async ({
+  page,
+  orrery,
+}) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>()
+  await page.routeWebSocket(/socket/, (socket) => {
+    const server = socket.connectToServer()
+    socket.onMessage(async (frame) => {
+      const { method } = decodeMessageFrame(new Uint8Array(frame as Buffer)) as { method: string }
+      if (method === 'study' || method === 'listMarks') await released
+      server.send(frame)
+    })
+  })
+  await page.goto(`${await orrery.start()}#/review`)
+  const review = page.locator('.review-page')
+  const emptyTexts = review.getByText(/appears? here|Select text/)
+  await expect(review.getByText('Loading…')).toHaveCount(4)
+  await expect(emptyTexts).toHaveCount(0)
+  release()
+  await expect(emptyTexts).toHaveCount(3)
 })
 
 test('a tab keeps what another tab has saved since it was opened', async ({ page, orrery }) => {

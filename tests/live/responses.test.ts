@@ -105,6 +105,8 @@ test('a service notices a client that leaves before the headers', async () => {
   await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 3 })
   request.destroy()
   await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 2 })
+  // The request has reached its service, so it was not lost.
+  await lab.waitFor(/"title":"GET \/wait ?"[^}]*"status":"aborted"/)
   for (const call of calls) call.destroy()
   await expect.poll(lab.readStatus, patience).toMatchObject({ waiting: 0 })
   await lab.stop()

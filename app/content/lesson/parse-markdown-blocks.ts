@@ -2,7 +2,7 @@
  * Parses lesson Markdown into a tree that includes live blocks and footnotes. Raw HTML becomes
  * text.
  */
-import { lexer, type Token, type Tokens } from 'marked'
+import { lexer, Marked, type Token, type Tokens } from 'marked'
 import { idMarkerPattern } from '../../model/lab/id-marker.ts'
 import { slugify } from '../../model/lab/slugify.ts'
 import { type CodeExcerptSettings, parseCodeExcerptSettings } from './code-excerpts.ts'
@@ -12,6 +12,7 @@ import { LessonRunTracker, type LiveMarkdownBlock } from './lesson-run-tracker.t
 import type { MarkdownInline } from './markdown-inline-types.ts'
 import {
   convertInlineTokens,
+  inlinesToPlainText,
   type MarkdownParseContext,
   withoutGlossaryTerms,
 } from './parse-markdown-inline.ts'
@@ -82,6 +83,20 @@ export interface ParsedCardMarkdown {
 }
 
 /**
+ * Learners write `count(*)`, `t.*`, and `2*3*4` without backticks, so on a card, an asterisk opens
+ * an emphasis only at the start of a word.
+ */
+const cardMarkdown = new Marked({
+  tokenizer: {
+    emStrong(source, _, previous = '') {
+      const isInCode = /[\p{L}\p{N}).*]/u.test(previous) || /^\*+[),]/.test(source)
+      // False passes the source to the standard tokenizer.
+      return source.startsWith('*') && isInCode ? undefined : false
+    },
+  },
+})
+
+/**
  * Parses a card as a single paragraph, so that the answer's links use the question's run and
  * continue from the question's last event.
  */
@@ -92,14 +107,19 @@ export function parseCardMarkdown({
   question: string
   answer: string
 }): ParsedCardMarkdown {
-  const context = { terms: new GlossaryTermFinder([]), runTracker: new LessonRunTracker() }
-  const heading = lexer(`## ${question}`)[0] as Tokens.Heading
-  const rest = lexer(answer)
+  const runTracker = new LessonRunTracker()
+  const context = { terms: new GlossaryTermFinder([]), runTracker, isCard: true }
+  const heading = cardMarkdown.lexer(`## ${question}`)[0] as Tokens.Heading
+  const rest = cardMarkdown.lexer(answer)
   return context.runTracker.paragraph([heading, ...rest], () => ({
     question: convertInlineTokens(heading.tokens, context),
     answer: convertBlocks(rest, context),
   }))
 }
+
+/** Returns the question of a card as plain text. */
+export const formatCardQuestion = ({ question }: { question: string }): string =>
+  inlinesToPlainText(parseCardMarkdown({ question, answer: '' }).question)
 
 /**
  * Splits off the section with the given heading ID. The section is empty if there is no such

@@ -9,13 +9,13 @@ import type { MarkdownInline } from './markdown-inline-types.ts'
 export interface MarkdownParseContext {
   readonly terms: GlossaryTermFinder
   readonly runTracker: LessonRunTracker
+  /** A card has no sources, so `items[0]` is no footnote there. */
+  readonly isCard?: boolean
 }
 /** Returns a context that does not mark glossary terms. */
-export const withoutGlossaryTerms = ({
-  runTracker,
-}: MarkdownParseContext): MarkdownParseContext => ({
+export const withoutGlossaryTerms = (context: MarkdownParseContext): MarkdownParseContext => ({
+  ...context,
   terms: new GlossaryTermFinder([]),
-  runTracker,
 })
 
 const emphasisKinds: Readonly<Record<string, 'strong' | 'emphasis' | 'struck'>> = {
@@ -97,6 +97,7 @@ function sanitizeHref(href: string): string | null {
 }
 
 function convertText(text: string, context: MarkdownParseContext): readonly MarkdownInline[] {
+  if (context.isCard) return context.terms.mark(text)
   const inlines: MarkdownInline[] = []
   let from = 0
   for (const match of text.matchAll(/\[(\d{1,3})\]/g)) {

@@ -67,3 +67,15 @@ test('gives different questions different GUIDs', () => {
 test('keeps the GUID of earlier exports for an ordinary question', () => {
   expect(exportGuids('Why add jitter, and when?')).toEqual(['orrery-retry-why-add-jitter-and-when'])
 })
+
+test.each([
+  ['count(*) or count(*)', 'count(*) or count(*)'],
+  ['select a.*, b.* where n = 2*3*4', 'select a.*, b.* where n = 2*3*4'],
+  ['2**10 or 2**20', '2**10 or 2**20'],
+  ['2\\*3\\*4', '2*3*4'],
+  ['items[0]', 'items[0]'],
+  ['*One* (*two*) **three**', '<i>One</i> (<i>two</i>) <b>three</b>'],
+])('keeps the code in %s on both sides of a card', (text, html) => {
+  const file = formatAnkiExport([{ lab: 'sql', question: text, answer: text }], (lab) => lab)
+  expect(file).toContain(`"${html}"\t"<p>${html}</p>"`)
+})

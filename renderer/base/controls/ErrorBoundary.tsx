@@ -1,5 +1,6 @@
 import { Component, type ReactNode } from 'react'
 import { t } from '../i18n/translate.ts'
+import { connectionStore } from '../store/connection.ts'
 import { Button } from './Button.tsx'
 import { EmptyState } from './EmptyState.tsx'
 
@@ -27,10 +28,17 @@ export class ErrorBoundary extends Component<Props, { error: Error | null }> {
     if (!error) return this.props.children
     return (
       <EmptyState>
-        <p>{t('controls.internalError', { name: this.props.name })}</p>
-        <p>
-          <code>{error.message}</code>
-        </p>
+        {/* The code of a pane is loaded on demand, which needs the connection. */}
+        {connectionStore.get().lost ? (
+          <p>{t('transport.notResponding')}</p>
+        ) : (
+          <>
+            <p>{t('controls.internalError', { name: this.props.name })}</p>
+            <p>
+              <code>{error.message}</code>
+            </p>
+          </>
+        )}
         <p>
           <Button onClick={() => this.setState({ error: null })}>{t('controls.tryAgain')}</Button>
         </p>

@@ -15,6 +15,7 @@ import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { writtenCaptionStore } from '../../workspace/current-run/written-captions.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
+import { EmptyRunHint } from '../instruments/EmptyRunHint.tsx'
 import { FigureContent } from './FigureContent.tsx'
 import { FigurePlaceholder } from './FigurePlaceholder.tsx'
 import { getScenarioLabel } from './scenario-label.ts'
@@ -38,7 +39,9 @@ export function FigurePane({ Overlay }: Pick<ComponentProps<typeof FigureContent
       {figure === null ? (
         <div className="figure-body">
           {isIdle && !isLessonLeading ? (
-            <EmptyState>{t('figure.noRun')}</EmptyState>
+            <EmptyState>
+              <EmptyRunHint>{t('figure.noRun')}</EmptyRunHint>
+            </EmptyState>
           ) : (
             <FigurePlaceholder />
           )}

@@ -1,5 +1,8 @@
 import { formatShortcut } from '../../base/commands/command-registry.ts'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { connectionStore } from '../../base/store/connection.ts'
+import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
@@ -7,18 +10,22 @@ import { backgroundRunStore } from '../../workspace/run-history/background-runs.
 
 const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 
-/** Tells the user how to fill an empty pane, or that a run is in progress. */
-export function EmptyRunHint() {
+/** Says how to fill an empty pane, or why that must wait. `children` replace the usual advice. */
+export function EmptyRunHint({ children }: { children?: string }) {
   const isRunning = useRun(isInProgress)
   const isBackgroundRunActive = useStore(backgroundRunStore, (run) => run.isRunning)
   const isRecording = useRun((run) => run.recording !== undefined)
+  const isLost = useStore(connectionStore, ({ lost }) => lost)
+  const isLabLoading = useStore(labStore, ({ id, contents }) => id !== null && contents === null)
+  const labProblem = useStore(labStore, ({ problem }) => problem)
   if (isRecording) return <p>{t('replay.notRecorded')}</p>
+  if (isLost || isLabLoading) return <LoadingText problem={labProblem} />
   if (isBackgroundRunActive) return <p>{t('instrument.startingLessonRun')}</p>
   return (
     <p>
       {isRunning
         ? t('instrument.waitingForFirstEvent')
-        : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}
+        : (children ?? t('instrument.pressRun', { keys: formatShortcut('run') ?? '' }))}
     </p>
   )
 }

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { parseMarkdownBlocks } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { Dialog } from '../../base/controls/Dialog.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { emptyLessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
@@ -22,6 +23,7 @@ export function SimulationModelDialog({ open, onClose }: { open: boolean; onClos
     <Dialog open={open} onClose={onClose} title={heading} className="page">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="prose" tabIndex={0}>
+        {markdown === '' && <LoadingText />}
         <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
       </div>
     </Dialog>

@@ -12,13 +12,15 @@ import { createStore, useStore } from '../../create-store.ts'
 
 export const markStore = createStore<{
   marks: ReadonlyMap<string, Mark>
+  /** Null once the stored marks have arrived. */
+  loading: { problem: string | null } | null
   /** The marks whose passages are no longer in the learner's notes. */
   notFound: readonly string[]
   /** The mark whose note is open. */
   edited: string | null
   /** The mark to which the reader scrolls when its text appears. */
   wanted: string | null
-}>({ marks: new Map(), notFound: [], edited: null, wanted: null })
+}>({ marks: new Map(), loading: { problem: null }, notFound: [], edited: null, wanted: null })
 
 const drafts = new FileDraftTracker()
 const saveTimer = new SaveTimer(() => void flushMarks())
@@ -38,19 +40,26 @@ async function reload(): Promise<void> {
   const marks = new Map(markStore.get().marks)
   for (const mark of stored.marks)
     if (drafts.accept(mark.id, mark.note, readAt)) marks.set(mark.id, mark)
-  markStore.set({ marks, notFound: stored.notFound })
+  markStore.set({ marks, notFound: stored.notFound, loading: null })
+}
+
+function load(): void {
+  reload().catch((error: Error) => {
+    markStore.set(({ loading }) => ({ loading: loading && { problem: error.message } }))
+    showError(error)
+  })
 }
 
 /** Updates the marks in the learner's notes with the sections that now have their passages. */
 export function followPassages(): void {
   followsPassages = true
-  reload().catch(showError)
+  load()
 }
 
 /** Returns the marks, and follows changes by other windows. A screen should call this once. */
 export function useMarks(): readonly Mark[] {
   useEffect(() => {
-    reload().catch(showError)
+    load()
     return watchSavedWork({ kind: 'marks', drafts: [drafts], reload })
   }, [])
   const marks = useStore(markStore, (state) => state.marks)

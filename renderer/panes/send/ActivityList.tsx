@@ -14,6 +14,14 @@ const hasFailed = ({ kind, status = '', rpcStatus }: LiveActivity): boolean =>
   ['failed', 'refused', 'timeout', 'lost', 'invalid'].includes(status) ||
   (kind === 'http' && describeStatus(Number(status), rpcStatus).code >= 400)
 
+/** With these outcomes, the client cannot know what the service has done. */
+const uncertainOutcomes = ['aborted', 'timeout', 'lost']
+
+const describeOutcome = (outcome: string): string =>
+  [...uncertainOutcomes, 'refused'].includes(outcome)
+    ? t('runOverview.outcome', { outcome })
+    : outcome
+
 interface ActivityListProps {
   readonly entries: readonly LiveActivity[]
   readonly stepLabel: string
@@ -52,11 +60,16 @@ export function ActivityList({ entries, stepLabel, onStep }: ActivityListProps) 
               <span className="dim">{to}</span>
               <span className="mono cut grow">{title}</span>
               {count > 1 && <span className="dim num">{t('result.times', { count })}</span>}
-              <b className={hasFailed(entry) ? 'failed' : undefined}>{rpcStatus ?? status}</b>
+              <b className={hasFailed(entry) ? 'failed' : undefined}>
+                {rpcStatus ?? describeOutcome(status)}
+              </b>
             </button>
             {isOpen && (
               <div className="send-row">
-                <pre className="grow">{rpcStatus ? decodeStatusMessage(body ?? '') : body}</pre>
+                <pre className="grow">
+                  {rpcStatus ? decodeStatusMessage(body ?? '') : body}
+                  {uncertainOutcomes.includes(status) && `\n${t('live.mayHaveEffect')}`}
+                </pre>
                 {event > 0 && (
                   <button type="button" className="send-link" onClick={() => onStep(event)}>
                     {stepLabel}

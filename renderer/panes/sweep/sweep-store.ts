@@ -9,6 +9,8 @@ import type {
   SweepResult,
   SweepViolation,
 } from '../../../app/model/protocol/sweep-types.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { onConnectionLost } from '../../base/store/connection.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
@@ -85,6 +87,11 @@ let subscribedClient: WindowClient | null = null
 function subscribeToSweeps(): void {
   if (subscribedClient === getRpcClient()) return
   subscribedClient = getRpcClient()
+  onConnectionLost(subscribedClient, () => {
+    const { phase, run } = sweepStore.get()
+    if (phase === 'searching' && run !== null)
+      sweepStore.set({ phase: 'done', problem: t('transport.notResponding') })
+  })
   subscribedClient.on('sweepProgress', (progress) => {
     if (isCurrentSweep(progress.run)) sweepStore.set({ progress })
   })

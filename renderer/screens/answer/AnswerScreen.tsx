@@ -2,8 +2,7 @@ import { useEffect, useState } from 'react'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { AnswerAddress } from '../../../app/design/answer/answer-url.ts'
 import { parseAnswer } from '../../../app/design/answer/parse-answer.ts'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
-import { t } from '../../base/i18n/translate.ts'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { AnswerReader } from './AnswerReader.tsx'
 import type { AnswerMaterial } from './answer-store.ts'
@@ -30,6 +29,6 @@ function Loader({ challenge, section }: AnswerAddress) {
       })
       .catch((error: unknown) => setProblem(toApiFailure(error).message))
   }, [challenge])
-  if (material === null) return <EmptyState>{problem ?? t('note.loading')}</EmptyState>
+  if (material === null) return <LoadingState problem={problem} />
   return <AnswerReader material={material} section={section} />
 }

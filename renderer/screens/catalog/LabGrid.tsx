@@ -1,5 +1,5 @@
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { listChaptersWithLabs } from '../../base/store/chapters.ts'
@@ -16,7 +16,9 @@ export function LabGrid() {
   const { subjects } = useSubjects()
   return (
     <nav aria-label={t('catalogue.labs')} data-pane="labs">
-      {problem !== null && <EmptyState>{t('catalogue.loadFailed', { problem })}</EmptyState>}
+      {catalogue === null && (
+        <LoadingState problem={problem && t('catalogue.loadFailed', { problem })} />
+      )}
       {catalogue &&
         listChaptersWithLabs(catalogue).map(({ title, labs }) => (
           <Chapter

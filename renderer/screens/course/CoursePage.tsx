@@ -4,6 +4,7 @@ import type { CourseChapter } from '../../../app/content/course/parse-chapter.ts
 import type { CourseSummary } from '../../../app/contract/courses.ts'
 import { firstCourseId } from '../../../resources/courses/courses.ts'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'
@@ -33,7 +34,8 @@ function findLastCourse(courses: readonly CourseSummary[]): string {
   return (last ?? preferred)?.id ?? firstCourseId
 }
 
-function useVisit(): Visit | null {
+function useVisit(): { visit: Visit | null; problem: string | null } {
+  const [problem, setProblem] = useState<string | null>(null)
   const [visit, setVisit] = useState<Visit | null>(null)
   const isReady = useStore(catalogueStore, ({ catalogue }) => catalogue !== null)
   useEffect(() => {
@@ -57,7 +59,11 @@ function useVisit(): Visit | null {
       const lessons = chapter && (await loadChapterLessons(chapter))
       if (id === latest) setVisit({ id, course, chapter, lessons, section: place?.section })
     }
-    const navigate = () => void load().catch(showError)
+    const navigate = () =>
+      void load().catch((error: Error) => {
+        setProblem(error.message)
+        showError(error)
+      })
     navigate()
     addEventListener('hashchange', navigate)
     return () => {
@@ -65,14 +71,14 @@ function useVisit(): Visit | null {
       removeEventListener('hashchange', navigate)
     }
   }, [isReady])
-  return visit
+  return { visit, problem }
 }
 
 /** Shows the chapter that the URL names, or else the one that the learner read last. */
 export function CoursePage() {
-  const visit = useVisit()
+  const { visit, problem: visitProblem } = useVisit()
   const { catalogue, problem } = useStore(catalogueStore, (state) => state)
-  if (visit === null) return <EmptyState>{problem}</EmptyState>
+  if (visit === null) return <LoadingState problem={problem ?? visitProblem} />
   const { id, chapter, lessons, section } = visit
   const course = catalogue?.courses?.find((other) => other.id === visit.course)
   if (course && chapter && lessons)

@@ -4,6 +4,7 @@ import type { GuideAddress } from '../../../app/content/guide/guide-url.ts'
 import { parseGuide } from '../../../app/content/guide/parse-guide.ts'
 import { worksheets } from '../../../resources/guides/worksheets.ts'
 import { Button } from '../../base/controls/Button.tsx'
+import { LoadingState, LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { findGuide } from '../../base/store/chapters.ts'
@@ -26,7 +27,12 @@ export function GuideScreen({ address }: { address: GuideAddress }) {
 
 function LoadedGuide({ address }: { address: GuideAddress }) {
   const session = useGuideSession(address.guide)
-  if (session === null) return <div className="note" />
+  if (session === null)
+    return (
+      <div className="note">
+        <LoadingState />
+      </div>
+    )
   if (typeof session === 'string') {
     return (
       <div className="note">
@@ -72,6 +78,7 @@ function Practice(props: {
 function GuideCards({ guide }: { guide: string }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const all = useStore(flashcardStore, (state) => state.cards)
+  const problem = useStore(flashcardStore, (state) => state.problem)
   useEffect(() => {
     if (all === null) void ensureCardsLoaded()
   }, [all])
@@ -79,7 +86,11 @@ function GuideCards({ guide }: { guide: string }) {
   return (
     <section className="note scroll" aria-label={t('layouts.cards')} data-pane="note">
       <div className="prose">
-        {cards && <FlashcardPanel cards={cards} context={emptyLessonContext} lab={null} />}
+        {cards ? (
+          <FlashcardPanel cards={cards} context={emptyLessonContext} lab={null} />
+        ) : (
+          <LoadingText problem={problem} />
+        )}
       </div>
     </section>
   )

@@ -2,8 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'react'
 import { toApiFailure } from '../../../app/contract/errors.ts'
 import { asksFirst } from '../../../app/progress/interview/interview-progress.ts'
 import type { InterviewAddress } from '../../../app/progress/interview/interview-url.ts'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
-import { t } from '../../base/i18n/translate.ts'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { useSaveOnPageLeave } from '../../base/store/save-on-page-leave.ts'
 import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
 import { useStore } from '../../create-store.ts'
@@ -38,7 +37,7 @@ function Loader({ challenge, startedAt, question, stage }: InterviewAddress) {
   useEffect(() => {
     loadMaterial(challenge).then(setMaterial, (error) => setProblem(toApiFailure(error).message))
   }, [challenge, listVersion])
-  if (material === null) return <EmptyState>{problem ?? t('note.loading')}</EmptyState>
+  if (material === null) return <LoadingState problem={problem} />
   const record = material.records.find((item) => item.startedAt === startedAt)
   return record ? (
     <OpenInterview {...{ material, record }} />

@@ -58,7 +58,8 @@ export function announceResult({ attempt, verdict, report: { failure } }: Exerci
   if (attempt === null) return ''
   if (isBeingGraded(attempt)) return t('exercise.checking')
   if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
-  return `${t('exercise.notSolved')} ${failure?.exception?.message ?? failure?.observed ?? attempt.problem}`
+  if (failure === null) return `${t('exercise.couldNotCheck')} ${attempt.problem}`
+  return `${t('exercise.notSolved')} ${failure.exception?.message ?? failure.observed}`
 }
 
 /** A section of the task pane with the command that repeats the failed run. */

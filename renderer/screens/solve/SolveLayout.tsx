@@ -5,6 +5,7 @@ import type { ExerciseDescription } from '../../../app/model/protocol/exercise-t
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { SplitPanes } from '../../base/controls/SplitPanes.tsx'
 import { Tabs } from '../../base/controls/Tabs.tsx'
@@ -53,7 +54,8 @@ export function SolveLayout(props: SolveProps) {
   const contents = useStore(labStore, (state) => state.contents)
   const workspace = useStore(labStore, getAnsweredExercise)
   const selected = useStore(selectedExerciseStore, ({ byLab }) => byLab)
-  if (contents === null) return <EmptyState>{t('note.loading')}</EmptyState>
+  const loadProblem = useStore(labStore, (state) => state.problem)
+  if (contents === null) return <LoadingState problem={loadProblem} />
   const { id: lab, problem } = contents.summary
   const exercises = listExercises(contents)
   const offered = listLabExercises(contents)

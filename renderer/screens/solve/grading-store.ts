@@ -5,6 +5,7 @@ import { toApiFailure } from '../../../app/contract/errors.ts'
 import { isInterruption } from '../../../app/model/protocol/run-types.ts'
 import { findExercise } from '../../../app/simulation/judging/exercise/exercise-task.ts'
 import { t } from '../../base/i18n/translate.ts'
+import { onConnectionLost } from '../../base/store/connection.ts'
 import { labStore } from '../../base/store/lab.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
@@ -79,9 +80,7 @@ let subscribedClient: WindowClient | null = null
 function subscribeToGrading(): void {
   if (subscribedClient === getRpcClient()) return
   subscribedClient = getRpcClient()
-  // The main process stops the jobs of a window whose connection it loses.
-  subscribedClient.on('connection', ({ state }) => {
-    if (state !== 'lost') return
+  onConnectionLost(subscribedClient, () => {
     for (const attempt of gradingStore.get().attempts.values())
       if (isBeingGraded(attempt)) storeInterruption(attempt)
   })

@@ -5,6 +5,7 @@ import {
 } from '../../../app/progress/study/spaced-repetition.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { flashcardStore, getCardsDueNow, startReviewRound } from './flashcard-store.ts'
 import { useDueCards } from './use-due-cards.ts'
@@ -21,7 +22,13 @@ function describeEmptyDeck(): string {
 /** Shows how many cards are due, and starts their review. */
 export function DueCardsSummary(props: { children: ReactNode }) {
   const count = useDueCards().length
-  if (flashcardStore.get().cards === null) return null
+  const { cards, problem } = flashcardStore.get()
+  if (cards === null)
+    return (
+      <section className="due">
+        <LoadingText problem={problem} />
+      </section>
+    )
   const title = count > 0 ? t('study.cardsAreDue', { count }) : describeEmptyDeck()
   return (
     <section className="due" aria-label={title}>

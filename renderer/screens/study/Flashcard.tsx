@@ -36,6 +36,13 @@ import { NoteLink } from './NoteLink.tsx'
 
 const grades: readonly ReviewGrade[] = [1, 2, 3, 4]
 
+/** A dead key and an input method begin a character, and AltGr or Option can be part of one. */
+function typesCharacter(event: KeyboardEvent): boolean {
+  const { key, ctrlKey, metaKey, altKey } = event
+  const isCommand = metaKey || ctrlKey || (altKey && !isMacOS)
+  return /^(\S|Dead|Process)$/u.test(key) && (!isCommand || event.getModifierState('AltGraph'))
+}
+
 interface CardProps {
   readonly card: StudyCard
   readonly context: LessonContext
@@ -76,8 +83,11 @@ export function Flashcard({ card, context, lab, onGraded, canUndo = true, childr
     else if (turned && /^[1-4]$/.test(chord)) submitGrade(Number(chord) as ReviewGrade)
     else if (canUndo && chord === undoChord) void undoFlashcardGrade()
     else {
-      // The character then arrives in the field.
-      if (/^(Shift\+)?[\p{L}\p{N}]$/u.test(chord)) field.current?.focus()
+      // Once the card is turned, a symbol can be a shortcut for its run.
+      if (turned ? !/^(Shift\+)?[\p{L}\p{N}]$/u.test(chord) : !typesCharacter(event)) return
+      // The character then arrives in the field, and not at a shortcut.
+      field.current?.focus()
+      event.stopPropagation()
       return
     }
     event.preventDefault()

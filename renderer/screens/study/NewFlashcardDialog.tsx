@@ -1,4 +1,5 @@
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { parseCardMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import type { StudyCard } from '../../../app/contract/study.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
@@ -7,10 +8,16 @@ import { Select } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { heldSaveStore } from '../../base/store/held-saves.ts'
 import { useStore } from '../../create-store.ts'
+import {
+  emptyLessonContext,
+  InlineMarkdown,
+  MarkdownBlocks,
+} from '../../panes/lesson/MarkdownBlocks.tsx'
 import { saveCustomCard } from './custom-cards.ts'
 import { flashcardStore } from './flashcard-store.ts'
 import { findSubjectOfNote, useSubjects } from './subjects.ts'
 import { findTypedFields, keepTypedFields, offerUnsavedCard } from './unsaved-card.ts'
+import '../../panes/lesson/note.css'
 import './study.css'
 
 /** A dialog for writing a card or editing one. */
@@ -35,9 +42,22 @@ export function NewFlashcardDialog({ open, onClose }: { open: boolean; onClose: 
   )
 }
 
-/** In Markdown, `2*3*4` would emphasize the 3. Code stays as it is. */
-const escapeProducts = (text: string): string =>
-  text.replace(/(`+)[^`]*\1|(?<=[\w)])\*(?=[\w(])/g, (found) => (found === '*' ? '\\*' : found))
+/** Shows both sides as a review and an export show them. */
+function CardPreview({ question, answer }: Pick<StudyCard, 'question' | 'answer'>) {
+  const text = useMemo(() => parseCardMarkdown({ question, answer }), [question, answer])
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
+    <section className="card-preview" tabIndex={0} aria-label={t('study.cardPreview')}>
+      <small className="dim">{t('study.cardPreview')}</small>
+      <div className="prose">
+        <p className="card-question">
+          <InlineMarkdown inlines={text.question} context={emptyLessonContext} />
+        </p>
+        <MarkdownBlocks blocks={text.answer} context={emptyLessonContext} />
+      </div>
+    </section>
+  )
+}
 
 function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
   const typed = findTypedFields(draft)
@@ -58,7 +78,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
     [draft, isUnsaved, lab, question, answer],
   )
   // The question occupies one line in the card's Markdown file.
-  const singleLine = escapeProducts(question).replace(/\s+/g, ' ').trim()
+  const singleLine = question.replace(/\s+/g, ' ').trim()
   // The question identifies a card, so saving would replace the other card.
   const isTaken = useStore(
     flashcardStore,
@@ -77,7 +97,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
       ...draft,
       lab,
       question: isEdit && question === draft.question ? question : singleLine,
-      answer: isEdit && answer === draft.answer ? answer : escapeProducts(answer).trim(),
+      answer: isEdit && answer === draft.answer ? answer : answer.trim(),
     }
     if (!(await saveCustomCard(card, draft))) setSaving(false)
     // The user may have closed this form and opened another dialog during the wait.
@@ -136,6 +156,7 @@ function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void })
         />
       </label>
       <p className="dim">{t('study.cardMarkdown')}</p>
+      <CardPreview question={singleLine} answer={answer} />
       {isTaken && <p role="alert">{t('highlights.questionExists')}</p>}
       {hasText && lab === '' && <p role="alert">{t('study.cardNeedsSubject')}</p>}
       {isSaving && isHeld && <p role="status">{t('study.cardWaits')}</p>}

@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { parseInlineMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
-import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
+import { formatCardQuestion } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { getStudyCardKey } from '../../../app/progress/study/spaced-repetition.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
 import { draftBlankCard, draftCardEdit, isCustomCard, removeCustomCard } from './custom-cards.ts'
@@ -12,7 +12,8 @@ const maxListedCards = 5
 
 /** Lists the user's latest cards, or those that match a filter. */
 export function OwnCards() {
-  const cards = useStore(flashcardStore, (state) => state.cards)?.filter(isCustomCard) ?? []
+  const { cards: loaded, problem } = useStore(flashcardStore, (state) => state)
+  const cards = loaded?.filter(isCustomCard) ?? []
   const [filter, setFilter] = useState('')
   const term = filter.trim().toLowerCase()
   const matching = cards.filter(
@@ -21,7 +22,8 @@ export function OwnCards() {
   return (
     <section className="own-cards" aria-labelledby="own-cards-title">
       <h2 id="own-cards-title">{t('study.ownCards')}</h2>
-      {matching.length === 0 && (
+      {loaded === null && <LoadingText problem={problem} />}
+      {loaded !== null && matching.length === 0 && (
         <p className="page-note">
           {t(cards.length > 0 ? 'study.noOwnCardMatches' : 'study.noOwnCards')}
         </p>
@@ -32,9 +34,7 @@ export function OwnCards() {
           .toReversed()
           .map((card) => (
             <li key={getStudyCardKey(card)} className="row">
-              <span className="grow cut">
-                {inlinesToPlainText(parseInlineMarkdown(card.question))}
-              </span>
+              <span className="grow cut">{formatCardQuestion(card)}</span>
               <Button weight="quiet" onClick={() => draftCardEdit(card)}>
                 {t('study.editCard')}
               </Button>

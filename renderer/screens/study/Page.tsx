@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { useScrollMemory } from '../../base/controls/use-scroll-memory.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
@@ -12,7 +12,9 @@ export function Page({ name, children }: { name: string; children: ReactNode }) 
   const area = useScrollMemory(name)
   return (
     <div ref={area} className="main-page scroll" data-chords="Space Home End">
-      {problem !== null && <EmptyState>{t('catalogue.loadFailed', { problem })}</EmptyState>}
+      {catalogue === null && (
+        <LoadingState problem={problem && t('catalogue.loadFailed', { problem })} />
+      )}
       {catalogue && <div className={name}>{children}</div>}
     </div>
   )

@@ -2,18 +2,19 @@ import { useEffect } from 'react'
 import { findCardsReviewedToday } from '../../../app/progress/study/spaced-repetition.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { NumberField } from '../../base/controls/NumberField.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { updatePreferences, usePreference } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'
 import { MarkDialog } from '../../panes/marks/MarkDialog.tsx'
 import { MarkList } from '../../panes/marks/MarkList.tsx'
-import { followPassages, useMarks } from '../../panes/marks/mark-store.ts'
+import { followPassages, markStore, useMarks } from '../../panes/marks/mark-store.ts'
 import { exportCardsToAnki } from './anki-export.ts'
 import { DueCardsSummary } from './DueCardsSummary.tsx'
 import { flashcardStore, startReviewRound } from './flashcard-store.ts'
 import { MissedSubjectLink } from './MissedSubjectLink.tsx'
-import { useMissedSubjects } from './missed-subjects.ts'
+import { useMissedSubjects, useMissedSubjectsLoading } from './missed-subjects.ts'
 import { NextStepLink } from './NextStepLink.tsx'
 import { OwnCards } from './OwnCards.tsx'
 import { Page } from './Page.tsx'
@@ -25,7 +26,10 @@ import { useDueCards } from './use-due-cards.ts'
 /** Gathers the due cards, the subjects to revisit, and the review sheets. */
 export function ReviewPage() {
   const missed = useMissedSubjects()
+  const missedLoading = useMissedSubjectsLoading()
+  const hasMissedNothing = !missedLoading && missed.length === 0
   const marks = useMarks()
+  const marksLoading = useStore(markStore, (state) => state.loading)
   useEffect(followPassages, [])
   const presets = useSheetPresets().filter(({ labs }) => labs.length > 0)
   const hasDueCards = useDueCards().length > 0
@@ -44,13 +48,17 @@ export function ReviewPage() {
             {missed.map((subject) => (
               <MissedSubjectLink key={subject.id} subject={subject} />
             ))}
-            {missed.length === 0 && <p className="page-note">{t('review.nothingMissed')}</p>}
-            {missed.length === 0 && !hasDueCards && <NextStepLink />}
+            {missedLoading && <LoadingText {...missedLoading} />}
+            {hasMissedNothing && <p className="page-note">{t('review.nothingMissed')}</p>}
+            {hasMissedNothing && !hasDueCards && <NextStepLink />}
           </section>
           <OwnCards />
           <section aria-labelledby="marks-title">
             <h2 id="marks-title">{t('highlights.title')}</h2>
-            {marks.length === 0 && <p className="page-note">{t('highlights.empty')}</p>}
+            {marksLoading && <LoadingText {...marksLoading} />}
+            {!marksLoading && marks.length === 0 && (
+              <p className="page-note">{t('highlights.empty')}</p>
+            )}
             <MarkList marks={marks.toReversed()} isEditable />
             <MarkDialog />
           </section>

@@ -5,7 +5,7 @@ import { courses } from '../../../resources/courses/courses.ts'
 import { printCommandId } from '../../base/commands/application-commands.ts'
 import { formatShortcut, useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState, LoadingText } from '../../base/controls/LoadingState.tsx'
 import { printPage } from '../../base/controls/print-page.ts'
 import { Select } from '../../base/controls/Select.tsx'
 import { ToggleSwitch } from '../../base/controls/Switch.tsx'
@@ -17,7 +17,7 @@ import { waitForStillFigures } from '../../panes/figure/StillFigure.tsx'
 import { MarkList } from '../../panes/marks/MarkList.tsx'
 import { followPassages, useMarks } from '../../panes/marks/mark-store.ts'
 import { LabReviewSheet } from './LabReviewSheet.tsx'
-import { useMissedSubjects } from './missed-subjects.ts'
+import { useMissedSubjects, useMissedSubjectsLoading } from './missed-subjects.ts'
 import { pageLocationStore } from './page-location.ts'
 import { formatReviewUrlHash, type ReviewSelection } from './review-url.ts'
 import { useSheetPresets } from './sheet-presets.ts'
@@ -42,8 +42,15 @@ function select(selection: ReviewSelection): void {
 /** Shows the figure, the summary, the missed questions, and the note of each selected subject. */
 export function ReviewSheetPage({ selection }: { selection: ReviewSelection }) {
   const { catalogue, problem } = useStore(catalogueStore, (state) => state)
-  if (catalogue) return <LoadedPage selection={selection} catalogue={catalogue} />
-  return problem && <EmptyState>{t('catalogue.loadFailed', { problem })}</EmptyState>
+  // The missed questions decide which subjects some sheets have.
+  const loading = useMissedSubjectsLoading()
+  if (catalogue === null)
+    return <LoadingState problem={problem && t('catalogue.loadFailed', { problem })} />
+  return loading ? (
+    <LoadingState {...loading} />
+  ) : (
+    <LoadedPage selection={selection} catalogue={catalogue} />
+  )
 }
 
 function LoadedPage({
@@ -142,6 +149,7 @@ function LoadedPage({
               showsAnswers={showsAnswers}
             />
           ))}
+          {isLoading && <LoadingText />}
           {unpaired.length > 0 && (
             <section className="review-sheet">
               <h2>{t('highlights.title')}</h2>

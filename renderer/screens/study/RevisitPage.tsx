@@ -1,12 +1,17 @@
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../base/controls/Button.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
 import { emptyLessonContext } from '../../panes/lesson/MarkdownBlocks.tsx'
 import { GuideWorksheet } from '../../panes/worksheet/GuideWorksheet.tsx'
 import { Flashcard } from './Flashcard.tsx'
 import { endReviewRound, loadCardsAndReviews } from './flashcard-store.ts'
-import { type MissedQuestion, useMissedSubjects } from './missed-subjects.ts'
+import {
+  type MissedQuestion,
+  useMissedSubjects,
+  useMissedSubjectsLoading,
+} from './missed-subjects.ts'
 import { NextStepLink } from './NextStepLink.tsx'
 import { Page } from './Page.tsx'
 import { RepeatedPrediction } from './RepeatedPrediction.tsx'
@@ -19,6 +24,8 @@ import '../../panes/lesson/note.css'
 export function RevisitPage({ id }: { id: string }) {
   const subject = useSubjects().subjects.find((other) => other.id === id)
   const [round, setRound] = useState(0)
+  const loading = useMissedSubjectsLoading()
+  const isReady = round > 0 && loading === null
   useEffect(() => {
     // During a round of due cards, rating a card would open the next card's lab.
     endReviewRound()
@@ -27,7 +34,8 @@ export function RevisitPage({ id }: { id: string }) {
   return (
     <Page name="revisit-page">
       {!subject && <p role="alert">{t('review.unknownSubject', { id })}</p>}
-      {subject && round > 0 && (
+      {subject && !isReady && <LoadingText {...loading} />}
+      {subject && isReady && (
         <Round key={round} subject={subject} onRepeat={() => setRound(round + 1)} />
       )}
     </Page>

@@ -1,10 +1,10 @@
 /** Holds the flashcard state: the cards, their reviews, and the current round. */
 
 import { formatGuideUrlHash } from '../../../app/content/guide/guide-url.ts'
-import { parseCardMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
-import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
+import { formatCardQuestion } from '../../../app/content/lesson/parse-markdown-blocks.ts'
+import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { StudyCard } from '../../../app/contract/study.ts'
-import { findCardVersion } from '../../../app/progress/study/custom-cards.ts'
+import { findCardVersion, followCardEdits } from '../../../app/progress/study/custom-cards.ts'
 import { unpackReviews } from '../../../app/progress/study/review-table.ts'
 import {
   computeReviewIntervals,
@@ -49,6 +49,8 @@ export interface CardReviewRound {
 /** `cards` is null until it has loaded. */
 export const flashcardStore = createStore<{
   cards: readonly StudyCard[] | null
+  /** The reason why the cards have not loaded. */
+  problem: string | null
   reviews: readonly FlashcardReview[]
   /** The ratings that the user has just given in this window. Only these can be undone. */
   recentReviews: readonly FlashcardReview[]
@@ -61,6 +63,7 @@ export const flashcardStore = createStore<{
   draft: StudyCard | null
 }>({
   cards: null,
+  problem: null,
   reviews: [],
   recentReviews: [],
   round: null,
@@ -98,6 +101,7 @@ export async function loadCardsAndReviews(): Promise<void> {
   try {
     await readAfterChanges('cards', readCardsAndReviews, flashcardStore.set)
   } catch (error) {
+    flashcardStore.set({ problem: toApiFailure(error).message })
     showError(error, 'cards')
   }
 }
@@ -149,6 +153,7 @@ export function getNextReviewIntervals(card: StudyCard): Record<ReviewGrade, num
 /** Starts a round with the due cards of one lab or of all labs. */
 export async function startReviewRound(lab: string | null = null): Promise<void> {
   await ensureCardsLoaded()
+  if (flashcardStore.get().cards === null) return
   if (getCardsDueNow(lab).length === 0) {
     showNotice(t('study.noCardsDue'), { topic: 'cards' })
     return
@@ -249,22 +254,24 @@ export async function gradeFlashcard(
 /** Undoes the last grade and shows its card again. */
 export async function undoFlashcardGrade(): Promise<void> {
   const { cards, round, reviews, recentReviews } = flashcardStore.get()
-  const review = recentReviews.at(-1)
-  if (review === undefined) return showNotice(t('study.nothingToUndo'), { topic: 'cards' })
-  forgetRecentReview(review)
+  const given = recentReviews.at(-1)
+  if (given === undefined) return showNotice(t('study.nothingToUndo'), { topic: 'cards' })
+  forgetRecentReview(given)
+  // The card can have been edited since.
+  const review = followCardEdits([given], cards ?? [])[0]!
   flashcardStore.set({ reviews: reviews.filter((other) => !isSameReview(other, review)) })
   getRpcClient()
     .undoReview(review)
     .catch((error) => showError(error, 'cards'))
-  const question = inlinesToPlainText(parseCardMarkdown({ ...review, answer: '' }).question)
+  const question = formatCardQuestion(review)
   showNotice(t('study.ratingUndone', { rating: getGradeLabel(review.grade), question }), {
     topic: 'cards',
   })
   const card = cards?.find((candidate) => getStudyCardKey(candidate) === getStudyCardKey(review))
-  if (!card) return
   if (round !== null) {
     const left = listRemainingCards(round).length
-    flashcardStore.set({ round: { ...round, card, done: Math.max(0, round.done - 1), left } })
+    const done = Math.max(0, round.done - 1)
+    flashcardStore.set({ round: { ...round, card: card ?? round.card, done, left } })
   }
-  await showFlashcard(card)
+  if (card) await showFlashcard(card)
 }

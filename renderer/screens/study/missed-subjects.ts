@@ -1,7 +1,6 @@
 /** Lists the questions that the learner got wrong and the cards that they forgot. */
 
-import { parseInlineMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
-import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
+import { formatCardQuestion } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import type { StudyCard } from '../../../app/contract/study.ts'
 import { selectMissedCards } from '../../../app/progress/study/spaced-repetition.ts'
 import { useStore } from '../../create-store.ts'
@@ -35,7 +34,7 @@ export function useMissedSubjects(): readonly MissedSubject[] {
         card,
         // Most pages only count the cards, so the Markdown is parsed on demand.
         get text(): string {
-          return inlinesToPlainText(parseInlineMarkdown(card.question))
+          return formatCardQuestion(card)
         },
       })),
   ]
@@ -43,4 +42,13 @@ export function useMissedSubjects(): readonly MissedSubject[] {
     .map((subject) => ({ ...subject, missed: listMissed(subject) }))
     .filter(({ missed }) => missed.length > 0)
     .sort((a, b) => b.missed.length - a.missed.length)
+}
+
+/** Returns null once the list of missed subjects is complete. */
+export function useMissedSubjectsLoading(): { problem: string | null } | null {
+  const hasCards = useStore(flashcardStore, ({ cards }) => cards !== null)
+  const cardsProblem = useStore(flashcardStore, (state) => state.problem)
+  const { isLoaded, problem } = useStore(studyResultsStore, (state) => state)
+  if (!hasCards) return { problem: cardsProblem }
+  return isLoaded ? null : { problem }
 }

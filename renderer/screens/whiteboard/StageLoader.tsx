@@ -4,7 +4,7 @@ import { toApiFailure } from '../../../app/contract/errors.ts'
 import type { Board } from '../../../app/design/whiteboard/board-types.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
@@ -38,11 +38,7 @@ export function StageLoader(props: LoaderProps) {
     () => watchSavedWork({ kind: 'challenges', reload: () => loadChallengeProgress(id) }),
     [id],
   )
-  return loaded.id === id ? (
-    <Stage {...props} />
-  ) : (
-    <EmptyState>{loaded.problem ?? t('note.loading')}</EmptyState>
-  )
+  return loaded.id === id ? <Stage {...props} /> : <LoadingState problem={loaded.problem} />
 }
 
 function Stage({ contents, children }: LoaderProps) {

@@ -3,7 +3,7 @@ import type { MarkdownBlock } from '../../../app/content/lesson/parse-markdown-b
 import type { LabContents } from '../../../app/contract/api.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
-import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { LoadingState } from '../../base/controls/LoadingState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
@@ -51,14 +51,7 @@ export function LessonPane() {
   if (contents) return <LabText key={contents.summary.id} contents={contents} />
   return (
     <section className="note" aria-label={t('note.note')} data-pane="note">
-      <EmptyState>
-        {problem ?? (
-          <>
-            {t('note.loading')}
-            <i className="busy-line" />
-          </>
-        )}
-      </EmptyState>
+      <LoadingState problem={problem} />
     </section>
   )
 }

@@ -1,5 +1,6 @@
 /** Handles connection changes and notices from the main process. */
 
+import { connectionStore } from '../../base/store/connection.ts'
 import { hasHeldSaves } from '../../base/store/held-saves.ts'
 import {
   connectionTopic,
@@ -8,16 +9,12 @@ import {
   showNotice,
 } from '../../base/store/rpc-client-and-notices.ts'
 import { flushPendingSaves } from '../../base/store/save-on-page-leave.ts'
-import { createStore } from '../../create-store.ts'
 import { isDesktopApp } from '../../platform.ts'
 import {
   fetchReconnectKey,
   reconnectToRestartedServer,
   showConflictsOfLastPage,
 } from './reconnect.ts'
-
-/** Tracks whether the main process is reachable. */
-export const connectionStore = createStore<{ lost: boolean }>({ lost: false })
 
 export function watchMainProcessConnection(): void {
   getRpcClient().on('connection', ({ state }) => {

@@ -4,6 +4,7 @@ import type { CodeBackup } from '../../../app/contract/code-backups.ts'
 import { parseStoredWorkspaceName } from '../../../app/contract/released-workspace-names.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
@@ -31,15 +32,19 @@ export function CodeBackupsDialog({ open, onClose }: { open: boolean; onClose: (
 function BackupBrowser({ contents, onClose }: { contents: LabContents; onClose: () => void }) {
   const lab = contents.summary.id
   const [backups, setBackups] = useState<readonly CodeBackup[]>()
+  const [problem, setProblem] = useState<string>()
   const [chosen, setChosen] = useState<CodeBackup>()
   const stage = useStore(codeBackupsStore, (state) => state.stage)
   const workspace = useStore(labStore, (state) => state.workspace)
   useEffect(() => {
     saveTypedCode()
       .then(() => getRpcClient().listCodeBackups({ lab }))
-      .then((response) => setBackups(response.backups), showError)
+      .then(
+        (response) => setBackups(response.backups),
+        ({ message }: Error) => setProblem(message),
+      )
   }, [lab])
-  if (backups === undefined) return <i className="busy-line" />
+  if (backups === undefined) return <LoadingText problem={problem} />
   const requested = backups.find((backup) =>
     stage === undefined ? getBackupWorkspace(backup) === workspace : backup.stage === stage,
   )

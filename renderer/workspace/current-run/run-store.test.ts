@@ -317,3 +317,9 @@ test('formats speeds as ratios and shortens long idle gaps', () => {
   expect(advancePlaybackTime(0, 10, 1, 5_000)).toBe(10_000)
   expect(advancePlaybackTime(0, 10, 1, 5_000_000)).toBe(5_000_000 - 200_000 + 10_000)
 })
+
+test('ends a run whose connection is lost, because its result cannot arrive', async () => {
+  await fixture.begin(1)
+  fixture.send('connection', { state: 'lost' })
+  expect(fixture.store.state).toMatchObject({ phase: 'failed', problem: { code: 'died' } })
+})

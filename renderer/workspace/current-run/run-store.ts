@@ -10,6 +10,8 @@ import type { IndexedTrace } from '../../../app/model/trace/indexes/indexed-trac
 import type { SequenceStepFilter } from '../../../app/model/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../../../app/model/trace/indexes/table-history.ts'
 import type { TraceReader } from '../../../app/model/trace/reader.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { onConnectionLost } from '../../base/store/connection.ts'
 import type { WindowClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
@@ -208,11 +210,24 @@ export class RunStore extends RunCursorNavigator {
     const client = this.#ports.client()
     if (this.#subscribedClient === client) return
     this.#subscribedClient = client
-    this.#unsubscribe = subscribeToRunUpdates(client, (message) => {
+    const unsubscribeFromUpdates = subscribeToRunUpdates(client, (message) => {
       // The same stall is reported repeatedly.
       if (message.type === 'standing' && message.stallMessage === this.state.stallMessage) return
       this.#throttle.add(message, this.state.run)
     })
+    const unsubscribeFromLoss = onConnectionLost(client, () => this.#endLostRun())
+    this.#unsubscribe = () => {
+      unsubscribeFromUpdates()
+      unsubscribeFromLoss()
+    }
+  }
+
+  /** The rows that have arrived stay displayed. */
+  #endLostRun(): void {
+    if (this.state.phase !== 'running') return
+    const problem: RunProblem = { code: 'died', message: t('transport.notResponding') }
+    if (this.state.isWaiting) this.#handleStartFailure(problem)
+    else this.store.set({ phase: 'failed', problem })
   }
 
   /** Stops listening to the main process until the next run starts. */

@@ -6,6 +6,7 @@ import { parseWorkspaceId, type WorkspaceId } from '../../../app/contract/worksp
 import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { HighlightedCode } from '../../base/controls/HighlightedCode.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { Select, type SelectOption } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
@@ -36,7 +37,7 @@ function WorkBrowser({ onClose }: { onClose: () => void }): ReactNode {
   const items = useEarlierWork(useStore(earlierWorkStore, ({ lab }) => lab))
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const [chosen, setChosen] = useState<EarlierWork>()
-  if (items === undefined) return <i className="busy-line" />
+  if (items === undefined) return <LoadingText />
   const selected = chosen ?? items[0]
   if (selected === undefined) return <p className="dim">{t('earlierWork.empty')}</p>
   return (

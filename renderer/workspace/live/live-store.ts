@@ -12,7 +12,7 @@ import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { forgetLiveRecording } from '../../base/store/saved-inputs.ts'
 import { patternVariantName, userVariant } from '../../base/store/variant-files.ts'
-import { showWindowView } from '../../base/store/window-view.ts'
+import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
 import { findVariantEdits } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
@@ -120,6 +120,11 @@ async function showRecording({ settings }: NonNullable<LiveEvent['ended']>): Pro
   if (event !== undefined) openInTrace(event)
 }
 
+function offerRecording(options: { isPersistent?: boolean } = {}): void {
+  const run = (): void => windowViewStore.set({ dialog: 'kept-replays' })
+  showNotice(t('live.saved'), { ...options, action: { label: t('replay.pinnedRuns'), run } })
+}
+
 /** Marks a saved run whose end the page has not seen, because a reload ends a live run. */
 const interruptedKey = 'savedLiveRun'
 
@@ -128,7 +133,7 @@ function receive({ run, access, activity, isSaved, ended }: LiveEvent): void {
   if (ended) sessionStorage.removeItem(interruptedKey)
   const isDisplayed = run === runStore.state.run
   if (ended?.reason) showNotice(ended.reason, { isPersistent: true })
-  else if (ended?.isSaved && !isDisplayed) showNotice(t('live.saved'))
+  else if (ended?.isSaved && !isDisplayed) offerRecording()
   if (!isDisplayed) return
   if (access) liveStore.set({ access })
   if (activity) {
@@ -143,7 +148,7 @@ function receive({ run, access, activity, isSaved, ended }: LiveEvent): void {
 
 /** Call this once, after the UI strings have loaded. */
 export function notifyOfInterruptedLiveRun(): void {
-  if (sessionStorage.getItem(interruptedKey)) showNotice(t('live.saved'), { isPersistent: true })
+  if (sessionStorage.getItem(interruptedKey)) offerRecording({ isPersistent: true })
   sessionStorage.removeItem(interruptedKey)
 }
 

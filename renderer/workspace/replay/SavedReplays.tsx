@@ -5,6 +5,7 @@ import type { SavedReplaySummary } from '../../../app/contract/replays.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
+import { LoadingText } from '../../base/controls/LoadingState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalog.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
@@ -69,7 +70,7 @@ function ReplayList(props: {
 }) {
   const { savedReplays: saved, read: reload, onClose } = props
   const labs = useStore(catalogueStore, ({ catalogue }) => catalogue?.labs ?? [])
-  if (saved === null) return null
+  if (saved === null) return <LoadingText />
   const getTitle = ({ lab, titles }: SavedReplaySummary) =>
     titles?.lab ?? labs.find(({ id }) => id === lab)?.title ?? lab
   const describeRun = (replay: SavedReplaySummary): string => {

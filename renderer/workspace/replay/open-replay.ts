@@ -3,6 +3,7 @@
  * out of sight, and it replaces the recording only if it has the same fingerprint.
  */
 
+import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { readUserText } from '../../../app/analysis/formats/decode-text.ts'
 import { decodeReplayRows } from '../../../app/analysis/replay/rows-codec.ts'
 import { computeReplayVerdict } from '../../../app/analysis/replay/verify-replay.ts'
@@ -26,7 +27,7 @@ import {
   showError,
   showNotice,
 } from '../../base/store/rpc-client-and-notices.ts'
-import { runSettingsStore } from '../../base/store/run-settings.ts'
+import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
 import { showReplayCode } from '../../base/store/temporary-variants.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
 import { executeHiddenRun } from '../current-run/execute-hidden-run.ts'
@@ -130,7 +131,9 @@ function createStatus(
 ): ReplayStatus {
   const { source, replay, trace } = opened
   const traces = { expected: trace, actual: newRun?.reader ?? null }
-  return { source, fingerprint: replay.fingerprint, shows, ...traces, ...comparison }
+  const next = getNextRunRequest()
+  const nextRunKey = next && getRunCacheKey(next)
+  return { source, fingerprint: replay.fingerprint, shows, nextRunKey, ...traces, ...comparison }
 }
 
 function createOriginalStatus(opened: OpenedReplay, comparison: Comparison): ReplayStatus {

@@ -20,6 +20,8 @@ export interface ReplayStatus {
   /** Null until the run has been repeated, or the reason why that is impossible. */
   readonly verdict: ReplayVerdict | string | null
   readonly awaitsApproval?: boolean
+  /** The cache key of the next run, as the code and the settings were when the replay appeared. */
+  readonly nextRunKey: string | null
   /** The recorded trace, or null if the file contains none. */
   readonly expected: TraceReader | null
   /** The trace of the new run. Null until there is a verdict. */

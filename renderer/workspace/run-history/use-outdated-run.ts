@@ -1,3 +1,4 @@
+import { replayStore } from '../replay/replay-status.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
 import { savedInputStore } from '../../base/store/saved-inputs.ts'
@@ -23,8 +24,11 @@ export function useIsRunOutdated({ countsRefusedRun = false } = {}): boolean {
   useStore(runSettingsStore, (state) => state)
   useStore(labStore, (state) => state)
   useStore(savedInputStore, (state) => state)
+  const replayKey = useStore(replayStore, ({ replaying }) => replaying?.nextRunKey)
   const next = getNextRunRequest()
   if (next === null || isRunning || isRunningInBackground) return false
+  // The next run also has the user's inputs, host, and lab files, which a replay never had.
+  if (replayKey === getRunCacheKey(next)) return false
   // In follow mode, the lesson starts the first run itself.
   if (spec === null) return !isLeading
   // A run of the lesson does not need the user's inputs.

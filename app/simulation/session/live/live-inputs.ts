@@ -72,8 +72,16 @@ interface Client {
 
 interface OpenRequest {
   hangUp(): void
+  /** True once the client has gone, so that the end of the call is no failure of the system. */
+  isAbandoned?: boolean
   /** Present once the response is streaming. */
   reportRead?: (bytes: number) => void
+}
+
+function abandon(request: OpenRequest | undefined): void {
+  if (request === undefined) return
+  request.isAbandoned = true
+  request.hangUp()
 }
 
 export interface LiveScenario {
@@ -209,7 +217,7 @@ export class LiveInputs {
         this.#open(input, index)
         break
       case 'leave':
-        this.#requests.get(input.input)?.hangUp()
+        abandon(this.#requests.get(input.input))
         break
       case 'read':
         this.#requests.get(input.input)?.reportRead?.(input.bytes)
@@ -231,7 +239,7 @@ export class LiveInputs {
         this.#list('traffic', '', '')
         break
       case 'stop':
-        for (const request of this.#requests.values()) if (request.reportRead) request.hangUp()
+        for (const request of this.#requests.values()) if (request.reportRead) abandon(request)
         for (const id of this.#clients.keys()) this.#hangUp(id, 'the live run has ended')
     }
   }
@@ -295,10 +303,12 @@ export class LiveInputs {
       { status, rpcStatus, body, event }: InputResponse,
       http?: HttpResponseMessage,
     ): void => {
+      // The client of a stream usually leaves first, and the stream then keeps its status.
+      const isAbandoned = status === 'lost' && this.#requests.get(index)?.isAbandoned
       this.#update({
         ...entry,
         event,
-        status: String(status),
+        status: isAbandoned ? (this.#activity[entry.id]!.status ?? 'aborted') : String(status),
         ...(rpcStatus && { rpcStatus }),
         body,
       })

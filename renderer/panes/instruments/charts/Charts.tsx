@@ -1,7 +1,6 @@
 import { type ComponentType, useEffect, useMemo, useRef, useState } from 'react'
 import { buildChart } from '../../../../app/analysis/charts/build-chart.ts'
 import { isRealTimeHost } from '../../../../app/model/protocol/run-types.ts'
-import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { Select } from '../../../base/controls/Select.tsx'
@@ -12,6 +11,7 @@ import { panesStore } from '../../../base/store/visible-panes.ts'
 import { useStore } from '../../../create-store.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { MeasuredOnMachineLabel } from '../../../workspace/run-settings/ExecutionHostMenu.tsx'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { Overview } from '../overview/Overview.tsx'
 import { ChartFigure } from './ChartFigure.tsx'
 import { ChartTimeAxis } from './ChartTimeAxis.tsx'
@@ -50,13 +50,11 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
   )
   const hasRows = useRun((run) => run.rows > 0)
   if (opening.length === 0 && (isCovered || !hasRows)) {
-    const hint = isRunning
-      ? t('charts.waitingForData')
-      : t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })
+    const hint = isRunning ? <p>{t('charts.waitingForData')}</p> : <EmptyRunHint />
     return (
       <EmptyState>
         <p>{t('charts.empty')}</p>
-        <p>{isCovered ? t('time.hiddenUntilAnswered') : hint}</p>
+        {isCovered ? <p>{t('time.hiddenUntilAnswered')}</p> : hint}
       </EmptyState>
     )
   }

@@ -4,7 +4,6 @@ import {
   isCheckViolated,
   isRealTimeHost,
 } from '../../../../app/model/protocol/run-types.ts'
-import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
@@ -14,6 +13,7 @@ import { listUnevaluatedChecks } from '../../../workspace/current-run/run-verdic
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../../workspace/run-history/branch-tree.ts'
 import { showFailure } from '../../story/chosen-failure.ts'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
 import './checks.css'
 
@@ -34,9 +34,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
         ) : (
           <p>{isRecording ? t('checks.runStatus', { state: 'unrecorded' }) : t('checks.empty')}</p>
         )}
-        {phase === 'idle' && (
-          <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
-        )}
+        {phase === 'idle' && <EmptyRunHint />}
       </EmptyState>
     )
   }

@@ -2,6 +2,8 @@
 
 import { toApiFailure } from '../../../../app/contract/errors.ts'
 import type { ComparisonResult, ComparisonRun } from '../../../../app/model/protocol/sweep-types.ts'
+import { t } from '../../../base/i18n/translate.ts'
+import { onConnectionLost } from '../../../base/store/connection.ts'
 import type { WindowClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRunOrigin, replaceRunCode } from '../../../base/store/run-code.ts'
@@ -28,6 +30,11 @@ let subscribedClient: WindowClient | null = null
 function listen(): void {
   if (subscribedClient === getRpcClient()) return
   subscribedClient = getRpcClient()
+  onConnectionLost(subscribedClient, () => {
+    const { run, results } = crossRunChecksStore.get()
+    if (run !== null && results === null)
+      crossRunChecksStore.set({ results: [], problem: t('transport.notResponding') })
+  })
   subscribedClient.on('sweepDone', ({ run, result: { comparisons, error } }) => {
     const state = crossRunChecksStore.get()
     // The result can arrive before the response that assigns the run ID. In that case it is

@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react'
 import { getServiceOfInstance } from '../../../../app/model/trace/fault-target-names.ts'
 import type { StoreHistory } from '../../../../app/model/trace/store-history.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
-import { formatShortcut } from '../../../base/commands/command-registry.ts'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { panesStore } from '../../../base/store/visible-panes.ts'
@@ -11,6 +10,7 @@ import { useStore } from '../../../create-store.ts'
 import { parseStoreHistory } from '../../../workspace/current-run/parse-store-history.ts'
 import { listServicesInColorOrder } from '../../../workspace/current-run/service-order.ts'
 import { useRun } from '../../../workspace/current-run/use-run.ts'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { CacheSection } from './CacheSection.tsx'
 import { PartitionSection, QueueSection } from './MessageSections.tsx'
 import { hasOccurred, listExisting } from './read-stores.ts'
@@ -105,7 +105,7 @@ function NoData({ phase }: { phase: string }) {
       {phase === 'running' || phase === 'starting' ? (
         <p>{t('tables.waitingForRunEnd')}</p>
       ) : (
-        <p>{t('instrument.pressRun', { keys: formatShortcut('run') ?? '' })}</p>
+        <EmptyRunHint />
       )}
     </EmptyState>
   )

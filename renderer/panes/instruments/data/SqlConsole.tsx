@@ -88,7 +88,7 @@ export function SqlConsole() {
         <QueryStatus waiting={waiting} isWholeRun={at === null} />
       </div>
       {showReference && <SqlSchemaReference scope={chosen} services={services} />}
-      {sessionViewPattern.test(text) && (
+      {chosen === traceTablesQueryScope && sessionViewPattern.test(text) && (
         <p className="dim" role="note">
           {t('tables.noSessions')}
         </p>
@@ -98,7 +98,7 @@ export function SqlConsole() {
   )
 }
 
-/** The console queries a copy of the tables, which has none of the run's sessions. */
+/** A service's database has the run's sessions, but that of the trace has only copies of rows. */
 const sessionViewPattern = /\bpg_(locks|stat_activity|blocking_pids)\b/i
 
 /** This value contains spaces, so it cannot collide with a service name. */

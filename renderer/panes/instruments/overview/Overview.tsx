@@ -95,7 +95,7 @@ export function Overview(props: { tools?: ReactNode }) {
             return <ServiceRow key={key} instances={instances.get(name) ?? ''} {...shared} />
           })}
       </RangeFrame>
-      <RequestList overview={overview} range={range} isRangeSelected={selected !== null} />
+      <RequestList overview={overview} range={selected} />
     </section>
   )
 }

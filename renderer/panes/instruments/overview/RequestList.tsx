@@ -34,19 +34,20 @@ const pageSize = 20
 
 export function RequestList(props: {
   overview: RunOverview
-  range: TimeRangeUs
-  isRangeSelected: boolean
+  /** Null if the whole run is selected. */
+  range: TimeRangeUs | null
 }) {
-  const { overview, isRangeSelected } = props
+  const { overview } = props
   const { trace } = overview
   const range = useDeferredValue(props.range)
+  const isRangeSelected = range !== null
   const choice = useRequestChoice()
   const filters = useMemo(() => listRequestFilters(overview), [overview])
   const filter = filters.find(({ value }) => value === choice.filter) ?? filters[0]!
   const { sections, count, failed } = useMemo(() => {
     const requests = [
-      ...selectRequestsInRange(trace, overview.requests, range),
-      ...overview.pending.filter(({ row }) => isInRange(range, trace.time(row))),
+      ...(range ? selectRequestsInRange(trace, overview.requests, range) : overview.requests),
+      ...overview.pending.filter(({ row }) => !range || isInRange(range, trace.time(row))),
     ].filter(filter.matches)
     return {
       sections: sortRequests(overview, requests, choice.order),
@@ -66,7 +67,9 @@ export function RequestList(props: {
     <div className="overview-requests">
       <header>
         <h3>
-          {t('runOverview.requests', { all: String(!isRangeSelected), ...formatRange(range) })}
+          {range
+            ? t('runOverview.requestsInRange', formatRange(range))
+            : t('runOverview.requestList')}
         </h3>
         <span className="dim grow">{t('runOverview.failedCount', { failed, count })}</span>
         <Select
@@ -109,7 +112,7 @@ export function RequestList(props: {
           </li>
           {sections.map((requests, index) => (
             <RequestSection
-              key={`${index} ${filter.value} ${choice.order} ${range.fromUs} ${isRangeSelected}`}
+              key={`${index} ${filter.value} ${choice.order} ${range?.fromUs}`}
               isOfFailures={index < sections.length - 1}
               {...{ overview, requests, maxUs }}
             />

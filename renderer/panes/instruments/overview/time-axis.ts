@@ -19,9 +19,11 @@ export function useTimeBins(): TimeBins {
   const counterpart = useContext(CounterpartContext)
   const indexes = useRun((run) => run.indexes)
   const rows = useSettledRows()
+  // The overview is built again when the result arrives, and the bins must cover the same rows.
+  const hasResult = useRun((run) => run.result !== null)
   const { binUs, count } = useMemo(
     () => chooseOverviewBins(counterpart ? [indexes, counterpart.run.indexes] : [indexes]),
-    [indexes, rows, counterpart],
+    [indexes, rows, hasResult, counterpart],
   )
   return useMemo(() => ({ binUs, count }), [binUs, count])
 }

@@ -6,6 +6,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import type { RunStore } from '../../../workspace/current-run/run-store.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { createWhatIfMenuHandler } from '../../../workspace/run-history/branch-run.ts'
+import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { type DisplayedLane, useDisplayedLanes } from '../use-displayed-lanes.ts'
 import {
   countLaneHeaderRows,
@@ -38,7 +39,7 @@ export function SequenceDiagramPane() {
     return (
       <EmptyState>
         <p>{t('sequence.empty')}</p>
-        <p>{t('sequence.runFirst', { keys: formatShortcut('run') ?? '' })}</p>
+        <EmptyRunHint>{t('sequence.runFirst', { keys: formatShortcut('run') ?? '' })}</EmptyRunHint>
       </EmptyState>
     )
   }
