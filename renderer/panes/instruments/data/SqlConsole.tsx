@@ -89,7 +89,7 @@ export function SqlConsole() {
       </div>
       {showReference && <SqlSchemaReference scope={chosen} services={services} />}
       {chosen === traceTablesQueryScope && sessionViewPattern.test(text) && (
-        <p className="dim" role="note">
+        <p className="sql-hint" role="note">
           {t('tables.noSessions')}
         </p>
       )}
