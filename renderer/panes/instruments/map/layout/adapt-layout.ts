@@ -18,11 +18,12 @@ const maxGrowth = 1.25
 
 /** Positions the same columns on the smallest canvas that fits them and is at least `stage`. */
 export function growCanvas(
-  { graph, layers, columns, spareRows, stage: earlier }: MapLayoutCandidate,
+  { graph, layers, columns, spareRows }: MapLayoutCandidate,
   stage: MapViewportSize,
+  pane = stage,
 ): MapLayoutCandidate | undefined {
-  const limit =
-    maxGrowth * Math.max(1, Math.min(earlier.width / stage.width, earlier.height / stage.height))
+  const grown = Math.max(1, stage.width / pane.width, stage.height / pane.height)
+  const limit = Math.max(1, maxGrowth / grown)
   for (let size = 1; size <= limit; size *= 1.05) {
     const larger = { width: stage.width * size, height: stage.height * size }
     for (const side of [{ width: stage.width }, { height: stage.height }, {}]) {
@@ -38,6 +39,7 @@ export function growCanvas(
 export function adaptLayout(
   earlier: MapLayoutCandidate,
   system: SystemTopology,
+  pane: MapViewportSize,
 ): MapLayoutCandidate | undefined {
   const graph = buildLayoutGraph(keepCardSizes(system, earlier.graph), earlier.graph.options)
   const ranks = keepColumns(graph, earlier.layers)
@@ -48,7 +50,7 @@ export function adaptLayout(
   )
   const addedDefects = countDefects(layers) - countDefects(earlier.layers)
   if (addedDefects > graph.edges.length / 5) return undefined
-  return growCanvas({ ...earlier, graph, layers }, earlier.stage)
+  return growCanvas({ ...earlier, graph, layers }, earlier.stage, pane)
 }
 
 function countDefects(layers: LayoutLayers): number {

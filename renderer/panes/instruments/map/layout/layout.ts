@@ -57,7 +57,7 @@ export function computeMapLayout(
   basis?: LayoutBasis,
 ): MapLayout {
   const { plan, scale } = basis ? resizeLayout(basis, stage) : planLayout(system, stage)
-  const adapted = basis ? adaptLayout(plan, system) : plan
+  const adapted = basis ? adaptLayout(plan, system, stage) : plan
   return adapted ? toMapLayout(adapted, scale) : computeMapLayout(system, stage)
 }
 
