@@ -1,8 +1,9 @@
 /** The learner's work survives a second tab, a stopped server, and a stray Undo. */
-import { decodeMessageFrame } from '../../app/contract/message-codec.ts'
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
+import { decodeMessageFrame } from '../../app/contract/message-codec.ts'
 import { pathUrlHash } from '../../renderer/base/store/main-pages.ts'
 import { getWorkspaceFolder } from '../support/workspace-folder.ts'
 import { answerFileChooser } from './choose-file.ts'

@@ -3,7 +3,6 @@
  * out of sight, and it replaces the recording only if it has the same fingerprint.
  */
 
-import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { readUserText } from '../../../app/analysis/formats/decode-text.ts'
 import { decodeReplayRows } from '../../../app/analysis/replay/rows-codec.ts'
 import { computeReplayVerdict } from '../../../app/analysis/replay/verify-replay.ts'
@@ -33,6 +32,7 @@ import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.t
 import { executeHiddenRun } from '../current-run/execute-hidden-run.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { type ReplayStatus, replayStore, setReplayStatus } from './replay-status.ts'
 import {
   type DecodedReplay,

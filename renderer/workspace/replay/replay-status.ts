@@ -21,7 +21,7 @@ export interface ReplayStatus {
   readonly verdict: ReplayVerdict | string | null
   readonly awaitsApproval?: boolean
   /** The cache key of the next run, as the code and the settings were when the replay appeared. */
-  readonly nextRunKey: string | null
+  readonly nextRunKey?: string | null
   /** The recorded trace, or null if the file contains none. */
   readonly expected: TraceReader | null
   /** The trace of the new run. Null until there is a verdict. */

@@ -1,4 +1,3 @@
-import { replayStore } from '../replay/replay-status.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
 import { savedInputStore } from '../../base/store/saved-inputs.ts'
@@ -6,6 +5,7 @@ import { useStore } from '../../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { replayStore } from '../replay/replay-status.ts'
 import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { backgroundRunStore } from './background-runs.ts'
 

@@ -1,4 +1,3 @@
-import { chooseLayoutBasis } from './layout-basis.ts'
 import { useEffect, useMemo, useState } from 'react'
 import type { IndexedTrace } from '../../../../app/model/trace/indexes/indexed-trace.ts'
 import { isRunLive, type RunState } from '../../../workspace/current-run/run-state.ts'
@@ -7,6 +6,7 @@ import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
 import { omitAbsentInstances } from './fit-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import type { SystemTopology } from './layout/topology.ts'
+import { chooseLayoutBasis } from './layout-basis.ts'
 import { getCachedMapLayout, requestMapLayout, roundMapViewport } from './layout-cache.ts'
 
 /** Returns a count that increases with each link, binding, queue, and partition. */
