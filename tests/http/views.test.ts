@@ -97,6 +97,14 @@ test('finds responses for the map and for links in lessons', () => {
   expect(eventSelectors.get('fail')!.names(trace, row)).toContain('server.POST/status/:code')
 })
 
+test('the spans of a live run have its date', () => {
+  const epochMs = Date.UTC(2027, 0, 10)
+  const info = { ...run.result, lab: 'http', variant: 'pattern', seed: 1, knobs: {}, epochMs }
+  const times = [...writeOtlpTrace(run.trace, info)].join('').match(/(?<=UnixNano":")\d+/g)!
+  const days = times.map((ns) => new Date(Number(ns) / 1e6).toISOString().slice(0, 10))
+  expect([...new Set(days)]).toEqual(['2027-01-10'])
+})
+
 test('exports the HTTP attributes of OpenTelemetry', () => {
   const info = { ...run.result, lab: 'http', variant: 'pattern', seed: 1, knobs: {} }
   const { resourceSpans } = JSON.parse([...writeOtlpTrace(run.trace, info)].join(''))

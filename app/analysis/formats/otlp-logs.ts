@@ -87,8 +87,8 @@ function buildLogRecord(
   const span = spans.byRow.get(spans.handlers.getArrivalRow(row))
   const [severityNumber, severityText] = severities[getExportedLevel(trace, row)]
   return {
-    timeUnixNano: toUnixNanoseconds(trace.time(row)),
-    observedTimeUnixNano: toUnixNanoseconds(trace.time(row)),
+    timeUnixNano: toUnixNanoseconds(trace.time(row), run),
+    observedTimeUnixNano: toUnixNanoseconds(trace.time(row), run),
     severityNumber,
     severityText,
     body: { stringValue: describeEventDetail(trace, row, 10_000) || trace.kindName(row) },

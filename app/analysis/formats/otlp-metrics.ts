@@ -10,6 +10,7 @@ import type { MetricSeries, TraceLane } from '../../model/trace/format.ts'
 import { stringifyLosslessJson } from './lossless-json.ts'
 import {
   buildOtlpResource,
+  type ExportedRunInfo,
   otlpInstrumentationScope,
   toOtlpKeyValues,
   toUnixNanoseconds,
@@ -20,12 +21,13 @@ import {
 const deltaTemporality = 1
 
 type Point = MetricSeries['points'][number]
+type ExportedResult = RunResult & ExportedRunInfo
 
 /** Yields `{ resourceMetrics: [ … ] }` in chunks, with one resource per metric owner. */
 export function* writeOtlpMetrics(
   series: readonly MetricSeries[],
   lanes: readonly TraceLane[],
-  run: RunResult,
+  run: ExportedResult,
 ): Generator<string> {
   const owners = groupBy(series, (metric) => getOwner(metric.name))
   yield '{"resourceMetrics":['
@@ -61,10 +63,10 @@ function formatMetricName({ name }: MetricSeries): string {
   return /^[A-Za-z]/.test(safe) ? safe : `m_${safe}`
 }
 
-function buildMetrics(series: MetricSeries, run: RunResult) {
+function buildMetrics(series: MetricSeries, run: ExportedResult) {
   const { kind, stepMs, points } = series
   const name = formatMetricName(series)
-  const sum = (point: Point) => buildNumberPoint(point, stepMs, point.value)
+  const sum = (point: Point) => buildNumberPoint(run, point, stepMs, point.value)
   switch (kind) {
     case 'count':
       return [{ name, unit: '1', sum: buildSum(points.map(sum), points) }]
@@ -75,7 +77,11 @@ function buildMetrics(series: MetricSeries, run: RunResult) {
       const total = run.metrics[series.name]
       return [
         ...(total === undefined ? [] : [{ name, ...unit, summary: buildSummary(total, run) }]),
-        { name: `${name}.quantile`, ...unit, gauge: { dataPoints: buildQuantilePoints(series) } },
+        {
+          name: `${name}.quantile`,
+          ...unit,
+          gauge: { dataPoints: buildQuantilePoints(series, run) },
+        },
         { name: `${name}.count`, unit: '1', sum: buildSum(points.map(sum), points) },
       ]
     }
@@ -90,10 +96,16 @@ function buildSum(
   return { dataPoints, aggregationTemporality: deltaTemporality, isMonotonic }
 }
 
-function buildNumberPoint({ atMs }: Point, stepMs: number, value: number, quantile?: number) {
+function buildNumberPoint(
+  run: ExportedRunInfo,
+  { atMs }: Point,
+  stepMs: number,
+  value: number,
+  quantile?: number,
+) {
   return {
-    startTimeUnixNano: toUnixNanoseconds((atMs - stepMs) * 1_000),
-    timeUnixNano: toUnixNanoseconds(atMs * 1_000),
+    startTimeUnixNano: toUnixNanoseconds((atMs - stepMs) * 1_000, run),
+    timeUnixNano: toUnixNanoseconds(atMs * 1_000, run),
     ...(Number.isSafeInteger(value) ? { asInt: String(value) } : { asDouble: value }),
     ...(quantile === undefined
       ? {}
@@ -102,7 +114,7 @@ function buildNumberPoint({ atMs }: Point, stepMs: number, value: number, quanti
 }
 
 /** A step without samples has no percentiles and produces no data points. */
-function buildQuantilePoints({ stepMs, points }: MetricSeries) {
+function buildQuantilePoints({ stepMs, points }: MetricSeries, run: ExportedRunInfo) {
   return points.flatMap((point) => {
     const percentiles: [number, number | undefined][] = [
       [0.5, point.p50],
@@ -111,12 +123,12 @@ function buildQuantilePoints({ stepMs, points }: MetricSeries) {
       [1, point.max],
     ]
     return percentiles.flatMap(([quantile, value]) =>
-      value === undefined ? [] : [buildNumberPoint(point, stepMs, value, quantile)],
+      value === undefined ? [] : [buildNumberPoint(run, point, stepMs, value, quantile)],
     )
   })
 }
 
-function buildSummary(total: MetricTotal, { virtualMs }: RunResult) {
+function buildSummary(total: MetricTotal, run: ExportedResult) {
   const { count, mean = 0, p50, p95, p99, p999, max } = total
   const values = new Map([
     [0.5, p50],
@@ -131,8 +143,8 @@ function buildSummary(total: MetricTotal, { virtualMs }: RunResult) {
   return {
     dataPoints: [
       {
-        startTimeUnixNano: toUnixNanoseconds(0),
-        timeUnixNano: toUnixNanoseconds(virtualMs * 1_000),
+        startTimeUnixNano: toUnixNanoseconds(0, run),
+        timeUnixNano: toUnixNanoseconds(run.virtualMs * 1_000, run),
         count: String(count),
         sum: mean * count,
         quantileValues: count === 0 ? [] : quantileValues,

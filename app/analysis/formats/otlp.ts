@@ -4,7 +4,7 @@
  * integers are decimal strings, and field names are lowerCamelCase.
  */
 
-import { runEpochMs } from '../../model/protocol/run-epoch.ts'
+import { fixedEpochMs } from '../../model/protocol/run-epoch.ts'
 import type { RunResult } from '../../model/protocol/run-types.ts'
 import type { TraceLane } from '../../model/trace/format.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
@@ -15,7 +15,10 @@ import type { ExportSpan } from './export-spans.ts'
 export type ExportedRunInfo = Pick<
   RunResult,
   'lab' | 'variant' | 'scenario' | 'seed' | 'host' | 'knobs' | 'fingerprint'
->
+> & {
+  /** The date at which a live run began. */
+  readonly epochMs?: number | undefined
+}
 
 export type OtlpAttributeValue = string | number | boolean
 
@@ -37,8 +40,10 @@ function toOtlpAnyValue(value: OtlpAttributeValue) {
 }
 
 /** Returns Unix time in nanoseconds as a string, because it exceeds the safe integer range. */
-export function toUnixNanoseconds(timeUs: number): string {
-  return String((BigInt(runEpochMs) * 1_000n + BigInt(Math.round(timeUs))) * 1_000n)
+export function toUnixNanoseconds(timeUs: number, run: ExportedRunInfo): string {
+  return String(
+    (BigInt(run.epochMs ?? fixedEpochMs) * 1_000n + BigInt(Math.round(timeUs))) * 1_000n,
+  )
 }
 
 /** A run with the prefix (`mark`) of its trace IDs. */

@@ -25,12 +25,15 @@ export interface ExportableRun {
   readonly trace: TraceReader
   readonly result: RunResult
   readonly series: readonly MetricSeries[]
+  /** The date at which a live run began. */
+  readonly epochMs?: number | undefined
 }
 
 const writers: Readonly<Record<TraceExportFormat, (run: ExportableRun) => Iterable<string>>> = {
-  otlp: ({ trace, result }) => writeOtlpTrace(trace, result),
-  'otlp-metrics': ({ trace, result, series }) => writeOtlpMetrics(series, trace.lanes, result),
-  'otlp-logs': ({ trace, result }) => writeOtlpLogs(trace, result),
+  otlp: ({ trace, result, epochMs }) => writeOtlpTrace(trace, { ...result, epochMs }),
+  'otlp-metrics': ({ trace, result, series, epochMs }) =>
+    writeOtlpMetrics(series, trace.lanes, { ...result, epochMs }),
+  'otlp-logs': ({ trace, result, epochMs }) => writeOtlpLogs(trace, { ...result, epochMs }),
   chrome: ({ trace, result }) => writeChromeTrace(trace, result),
   json: ({ trace, result }) => writeTraceJson(trace, result),
   csv: ({ trace }) => writeTraceCsv(trace),

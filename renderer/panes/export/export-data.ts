@@ -29,7 +29,8 @@ export async function saveTraceFile(state: RunState, format: TraceExportFormat):
   }
   const extension = format === 'csv' ? 'csv' : 'json'
   const suffix = format === 'json' || format === 'csv' ? 'trace' : format
-  const blob = await chunksToBlob(writeTraceExport(format, { trace, result, series }), extension)
+  const run = { trace, result, series, epochMs: state.runRequest?.liveRecording?.epochMs }
+  const blob = await chunksToBlob(writeTraceExport(format, run), extension)
   confirmCredentials(listCredentialNames(selectInputSettings(state.runRequest ?? {})), () =>
     downloadFile(buildExportFileName(state, suffix, extension), blob),
   )

@@ -24,7 +24,12 @@ export async function executeTraceCommand(
   if (rows.count > 0 || error === null) {
     const replaced = await writeFileFromChunks(
       file,
-      writeTraceExport(format, { trace: rows, result, series }),
+      writeTraceExport(format, {
+        trace: rows,
+        result,
+        series,
+        epochMs: spec.liveRecording?.epochMs,
+      }),
       hasInputSettings(spec) ? privateFileMode : undefined,
     )
     await terminal.print(
