@@ -42,7 +42,8 @@ async function tell(spec: RunSpec) {
     { ...spec, history: true },
     (report) => report.type === 'trace' && parts.push(report),
   ).done
-  const run = { trace: readTrace({ parts }), shapes: done.shapes, changes: done.changes }
+  const readFile = (file: string) => spec.lab.files[`services/${file}`]
+  const run = { trace: readTrace({ parts }), shapes: done.shapes, changes: done.changes, readFile }
   return {
     trace: run.trace,
     result: done.result,
@@ -131,6 +132,22 @@ test('a limit does not count against a request of which only the duplicate has f
   expect(result).toMatchObject({ idleFaults: [], checks: [{ judged: true, held: false }] })
   const declared = [{ name: 'sales are correct', kind: 'always', role: 'performance' } as const]
   expect(listCountedChecks(trace, declared, result.checks)).toEqual([])
+})
+
+test('the history of a race with a duplicate shows the reads and the writes of both copies', async () => {
+  const body = `const { rowCount } = await db.query('select from sales where n = $1', [n])
+    if (rowCount === 0) await db.query('insert into sales values ($1)', [n])`
+  const check = `(run) => run.table('booth', 'sales').length > 4 ? { because: 'There are too many rows.' } : undefined`
+  const { story } = await tell({
+    ...createTicketSpec(body, { schema: 'create table sales (n int)', check }),
+    faults: [
+      { kind: 'duplicate', from: 'clients', to: 'booth', nth: 1 },
+      { kind: 'overlap', target: 'database/booth', holds: [{ table: 'sales', nth: 1, forMs: 50 }] },
+    ],
+  })
+  const rows = story.rows.filter(({ atMs }) => atMs < 300)
+  expect(rows.filter(({ detail }) => detail.startsWith('select'))).toHaveLength(2)
+  expect(rows.flatMap(({ commits }) => commits)).toEqual(['+ sales n: 1', '+ sales n: 1'])
 })
 
 const sumQuery = 'select sum(sales) from seats having sum(sales) <> 0'

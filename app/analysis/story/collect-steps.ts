@@ -238,7 +238,8 @@ class StepCollector implements StepIndex {
         const notes = [{ kind, value: formatDuration(trace.value(row)) }]
         // The trace does not record whether a timer is cleared, so it lasts until it is due.
         const endEvent = trace.rowAt(trace.time(row) + trace.value(row))
-        return trace.request(row) > 0 ? this.#add(row, 'sleep', { notes, endEvent }) : undefined
+        const isShown = trace.request(row) > 0 && !this.#isLibraryTimer(row)
+        return isShown ? this.#add(row, 'sleep', { notes, endEvent }) : undefined
       }
       case 'declare':
       case 'deadLetter': {
@@ -266,6 +267,14 @@ class StepCollector implements StepIndex {
       default:
         return undefined
     }
+  }
+
+  /** The timeout of a client library is recorded with the line that calls the library. */
+  #isLibraryTimer(row: number): boolean {
+    const trace = this.#trace
+    const file = trace.module(row) ?? `${trace.lane(trace.instance(row)).service}.ts`
+    const text = this.#run.readFile?.(file)?.split('\n')[trace.line(row) - 1]
+    return text !== undefined && !/time(out|r)|interval|sleep|delay|every|after/i.test(text)
   }
 
   #addDelivery(row: number): Step | undefined {

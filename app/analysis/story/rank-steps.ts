@@ -10,6 +10,7 @@ import {
   getDurationMs,
   getLastEvent,
   getSignature,
+  hasFailed,
   overlaps,
   type Step,
 } from './collect-steps.ts'
@@ -126,6 +127,7 @@ function rateImportance(focus: Focus, step: Step): number {
   const totalMs = getDurationMs(trace, index.byActivity.get(step.activity)![0]!)
   const isSlow = step.endEvent > 0 && getDurationMs(trace, step) > Math.max(5, totalMs / 4)
   const isAboutTime = focus.isTimed
+  if (kind === 'statement' && input === 'connect' && !hasFailed(step) && !isSlow) return 0
   if (kind === 'work' && !(isSlow && isAboutTime)) return 0
   const holds = ({ steps }: { steps: ReadonlySet<Step> }) => steps.has(step)
   const ownership = focus.files.rateOwnership(step)
