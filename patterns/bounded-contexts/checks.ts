@@ -102,10 +102,11 @@ function findCheckoutDependencies(run: Run) {
   return atMost('The number of services in a checkout', count, 3, { event: checkout.lastEvent })
 }
 
+/** The stories name only products and orders that exist. */
 const listFailures = (run: Run): Witness[] =>
   run
     .requests()
-    .filter(({ failed }) => failed)
+    .filter(({ failed, http }) => failed || (http?.status === 404 && !run.hasFaults()))
     .map(({ lastEvent, method }) => ({
       event: lastEvent,
       because: `\`${method}\` failed. Expected it to succeed.`,

@@ -179,7 +179,7 @@ export const cloudPatternAnswers: ExperimentAnswers = {
     wrong('ends as confirmed', "release`, next: 'rejected'", "release`, next: 'confirmed'"),
   ],
   'sagas/the-choreographed-flow': [
-wrong('never captures', "'seat.reserved': capture,", ''),
+    wrong('never captures', "'seat.reserved': capture,", ''),
     wrong('captures the hold', "'seat.unavailable': release", "'seat.unavailable': capture"),
     wrong('reacts to another event', "'seat.unavailable': release", "'billing.declined': release"),
   ],
@@ -211,7 +211,7 @@ wrong('never captures', "'seat.reserved': capture,", ''),
     correct('refreshes every 250 ms', 'error), 500)', 'error), 250)'),
   ],
   'cqrs/commands-and-queries': [
-wrong('shows a withdrawn review', /return rows\.filter.*/, 'return rows'),
+    wrong('shows a withdrawn review', /return rows\.filter.*/, 'return rows'),
     wrong('reads the other orders', 'reviews where order_id = $1', 'reviews where order_id <> $$1'),
     wrong('omits the version', 'select rating, version from', 'select rating from'),
     wrong('omits the rating', 'select rating, version from', 'select version from'),
@@ -222,7 +222,7 @@ wrong('shows a withdrawn review', /return rows\.filter.*/, 'return rows'),
     ),
   ],
   'views-across-services/joins-across-services': [
-wrong('ignores the courses', 'applyCourses(client, [course])', 'applyCourses(client, [])'),
+    wrong('ignores the courses', 'applyCourses(client, [course])', 'applyCourses(client, [])'),
     wrong('passes no array', 'applyReviews(client, [review])', 'applyReviews(client, review)'),
     correct(
       'runs the single statement without a transaction',

@@ -138,7 +138,7 @@ export const largeScaleAnswers: ExperimentAnswers = {
     wrong('keeps the logo for a minute', "max-age=3'", "max-age=60'"),
   ],
   'building-blocks/cdn-providers': [
-wrong('waits for two seconds', 'maxAge = 1', 'maxAge = 2'),
+    wrong('waits for two seconds', 'maxAge = 1', 'maxAge = 2'),
     wrong('keeps nothing', 'maxAge = 1', 'maxAge = 0'),
     wrong('uses milliseconds', 'maxAge = 1', 'maxAge = 1_000'),
   ],
@@ -208,8 +208,8 @@ wrong('waits for two seconds', 'maxAge = 1', 'maxAge = 2'),
     correct('includes the start', slidingWindow, 'ms >= endMs - sizeMs && ms <= endMs'),
   ],
   'stream-windows/session-windows': [
-wrong('groups only the new spike', 'findGroup(session.machine)', 'session.machine'),
-wrong('has no key', 'findGroup(session.machine) === findGroup(machine) &&', ''),
+    wrong('groups only the new spike', 'findGroup(session.machine)', 'session.machine'),
+    wrong('has no key', 'findGroup(session.machine) === findGroup(machine) &&', ''),
     wrong('joins only other presses', /\(session\) =>/, '$& session.machine !== machine &&'),
   ],
   'running-microservices/observability': [
@@ -334,7 +334,7 @@ wrong('has no key', 'findGroup(session.machine) === findGroup(machine) &&', ''),
   ],
   'other-patterns/backends-for-frontends': tasks.mobileRequest,
   'other-patterns/bff-or-graphql': [
-wrong('names one category', 'category: $id', 'category: 3'),
+    wrong('names one category', 'category: $id', 'category: 3'),
     wrong('removes a field', 'rating description', ''),
     wrong('replaces a field', 'rating description', 'description'),
   ],

@@ -14,7 +14,7 @@ export const microservicesAnswers: ExperimentAnswers = {
     wrong('passes no text', cacheKey, 'forceFetch({ brand, category })'),
   ],
   'microservices/what-microservices-are': [
-wrong('forwards no review', "call('reviews', 'review', review, options)", 'null'),
+    wrong('forwards no review', "call('reviews', 'review', review, options)", 'null'),
     wrong('asks the reviews', "call('catalogue', 'search'", "call('reviews', 'search'"),
     wrong('omits the query', "'search', query, options", "'search', {}, options"),
   ],

@@ -54,6 +54,7 @@ export const singleSeller = [
 export const catalogPrice = [
   wrong('omits the quotes', /"priceCents"( from products where)/, 'priceCents$1'),
   wrong('omits the alias', / as "priceCents"( from products where)/, '$1'),
+  wrong('finds no product', 'from products where sku = $1', 'from products where name = $1'),
 ]
 
 export const pastState = [

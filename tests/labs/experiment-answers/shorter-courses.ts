@@ -24,7 +24,7 @@ export const shorterCourseAnswers: ExperimentAnswers = {
   ],
   'database-per-service/api-composition': optionalReviews,
   'database-per-service/consistency-and-transactions': [
-wrong('keeps the funds', /await client\.query\(refund.*/, ''),
+    wrong('keeps the funds', /await client\.query\(refund.*/, ''),
     wrong('announces a payment', "publish('billing.released'", "publish('billing.captured'"),
     wrong('has no body', "'billing.released', purchase", "'billing.released', {}"),
   ],
