@@ -160,7 +160,10 @@ export default [
         text: 'The route responds with the original `{ balance }` if the top-up was credited, and otherwise with `{ canceled: true }`.',
         trials: ['main'],
       },
-      { text: 'A canceled top-up is not credited if its request arrives late.', trials: ['late'] },
+      {
+        text: 'A canceled top-up is not credited if its request arrives late.',
+        trials: ['late', 'races'],
+      },
       { text: 'The outcome stays the same after a restart or a repeated cancellation.' },
     ],
     constraints: [

@@ -3,6 +3,7 @@ import {
   crash,
   type EventView,
   exercise,
+  overlap,
   type Run,
   start,
   stop,
@@ -179,6 +180,14 @@ export default [
       {
         knobs: { everyMs: 2_000, rate: 1 },
         faults: [crash('courses').after('commit', 1), crash('courses').after('commit', 2)],
+        seeds: 1,
+      },
+      // The last write overtakes the one before it, which commits during a refresh.
+      {
+        knobs: { everyMs: 700, rate: 10 },
+        faults: [
+          overlap('database/courses', { holds: [{ table: 'reviews', nth: 14, forMs: 200 }] }),
+        ],
         seeds: 1,
       },
       stopInstance('courses#1'),

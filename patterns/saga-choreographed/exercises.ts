@@ -65,7 +65,7 @@ export default [
       },
       { text: 'This holds if billing crashes after its commit or its database is down for 2 s.' },
       {
-        text: 'The card balance is correct, even if an event is delivered twice.',
+        text: 'The card balance is correct, even if an event is delivered twice or the card pays for another purchase at the same time.',
         checks: ['no-cent-lost-left'],
       },
     ],
@@ -83,6 +83,8 @@ export default [
     editable: ['billing.ts', 'lib/topology.ts'],
     suspends: ['every-sale-ends-completed', 'no-abandoned-holds'],
     trials: [
+      // One customer gets the seat with one purchase, and a refund for another.
+      { knobs: { seats: 1 }, seeds: 1 },
       // The fourth event of billing reports the first release.
       { knobs: { rate: 3 }, faults: [crash('billing').before('publish', 4)], seeds: 1 },
       { faults: [crash('database/billing').at(700, { restartAfterMs: 2_000 })], seeds: 1 },

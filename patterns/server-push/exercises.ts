@@ -5,6 +5,7 @@ import {
   eventually,
   exercise,
   formatMs,
+  overlap,
   pause,
   type Run,
   slow,
@@ -178,6 +179,8 @@ export default [
       { scenario: 'half-open', seeds: 1 },
       { faults: [crash('redis').at(1_900, { restartAfterMs: 5_000 })], seeds: 1 },
       { faults: [delay('phone#1', 'gateway#1', 2, 120)], seeds: 1 },
+      // A notification is faster than these commits.
+      { faults: [overlap('database/gateway', { commitWindowMs: 15 })], seeds: 1 },
       { scenario: 'half-open', faults: [crash('redis').at(920, { restartAfterMs: 1 })], seeds: 1 },
     ],
     targets: [

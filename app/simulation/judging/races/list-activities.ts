@@ -59,7 +59,7 @@ export const isTimer = ({ handler }: Pick<Activity, 'handler'>): boolean =>
 
 const ignoredCallPattern = /^(?:ping|hello|client|select|auth|p?(?:un)?subscribe|connect)$/i
 const ignoredSqlPattern = /^\s*(?:$|begin|start\s+transaction|set|connect|create|alter|listen)\b/i
-const leasePattern = /\binterval\b|expir|_until\b|lease|acquire/i
+const leasePattern = /\binterval\b|expir|_until\b|(?<!re)lease|acquire/i
 const continuationKinds: readonly number[] = [
   EventKind.resume,
   EventKind.reject,
