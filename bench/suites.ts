@@ -160,6 +160,19 @@ export const suites: readonly Suite[] = [
       title: `Checking a correct rebuild of \`${lab}\` in the app`,
     })),
   },
+  {
+    name: 'failures',
+    needsWindow: true,
+    rows: [
+      { id: 'failure-median', title: 'Rejecting the median wrong answer in the app' },
+      { id: 'failure-slowest', title: 'Rejecting the slowest one' },
+    ],
+  },
+  {
+    name: 'choices',
+    needsWindow: true,
+    rows: [{ id: 'choice', title: 'A choice in a worked answer, until its verdict' }],
+  },
   { name: 'sweeps', rows: [{ id: 'sweep', title: 'Sweeping 20 seeds of a lab with SQL' }] },
   {
     name: 'challenges',

@@ -23,7 +23,7 @@ test('runs the chosen boards of a worked answer, and opens one for editing', asy
   await expect(verdict).toContainText('was given to two links')
   await expect(figure).toContainText('$50')
   await expect(page.getByRole('heading', { name: 'Survive a lost zone' })).toBeHidden()
-  await page.getByRole('button', { name: 'make both unique' }).click()
+  await page.getByRole('button', { name: 'make the code and the key unique' }).click()
   await expect(verdict).toHaveText('Passed the scenarios of stage 1.')
   await page.getByRole('button', { name: 'A synchronous standby' }).click()
   await expect(verdict).toHaveText('Passed the scenarios of stage 2.')

@@ -59,6 +59,7 @@ export function AnswerBoard(props: {
       aria-label={t('challenge.architecture')}
       data-pane="run"
       data-verdict={result && (result.passed ? 'passed' : 'failed')}
+      data-run={result?.designHash}
     >
       <div className="board-view">
         <Heading

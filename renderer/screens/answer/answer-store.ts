@@ -43,12 +43,17 @@ export function updateReading(
   })
 }
 
+/** The results that are ready before the reader asks for them, by challenge and board. */
+const prepared = new Map<string, DesignResult>()
+
 /** A run is deterministic, so each board runs once. Starting a run cancels the previous one. */
 export async function runBoard(challenge: string, name: string): Promise<void> {
   const earlier = store.get().readings[challenge]?.runs[name]
   if (earlier && earlier.problem === undefined) return
   const setRun = (run: BoardRun | undefined) =>
     updateReading(challenge, ({ runs }) => ({ runs: { ...runs, [name]: run } }))
+  const known = prepared.get(`${challenge} ${name}`)
+  if (known) return setRun({ result: known })
   setRun({})
   try {
     const { result } = await getRpcClient().runNamedBoard({ challenge, name })
@@ -67,8 +72,9 @@ export async function prepareBoards(
   for (const name of names) {
     if (signal.aborted) return
     // A click on the board reports any problem.
-    await getRpcClient()
+    const { result } = await getRpcClient()
       .runNamedBoard({ challenge, name, isPreparation: true })
-      .catch(() => {})
+      .catch(() => ({ result: null }))
+    if (result && result.error === undefined) prepared.set(`${challenge} ${name}`, result)
   }
 }
