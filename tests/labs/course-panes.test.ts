@@ -50,7 +50,8 @@ const mistakes = [
   ['chart: latency', `chart: ${JSON.stringify(emptyChart)}`, 'has no data'],
   ['timeouts rises', 'timeouts falls', 'does not cause "timeouts falls"'],
   ['expect: timeouts rises', '', 'a line that starts with "expect"'],
-  ['result:', 'stub: return\nresult:', 'a line that starts with "write"'],
+  ['result:', 'stub: return\nresult:', 'a line that starts with "todo"'],
+  ['result:', 'todo: Write this.\nstub: return\nresult:', 'a line that starts with "write"'],
   ['result:', `${gap}from="no such line"\nresult:`, 'In "write": No line of'],
   ['result:', `${gap}from="export class CircuitBreaker"\nresult:`, 'Select at most 12'],
 ] as const

@@ -96,7 +96,7 @@ function findRival(focus: Focus, held: Step, own: readonly Step[]): Step[] {
   return [...others.slice(0, maxRivalSteps - 1), best, ...(effect ? [effect] : [])]
 }
 
-/** Lists each held step, the read on which it relies, what ran meanwhile, and what came next. */
+/** Lists each held step, the read on which it relies, the concurrent steps, and what came next. */
 export function listHeldSteps(focus: Focus): Step[] {
   const { steps, byActivity } = focus.index
   const commits = steps.filter((step) => hasFault(step, 'hold'))
