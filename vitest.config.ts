@@ -1,11 +1,35 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { parsePatch } from './app/simulation/judging/exercise/parse-patch.ts'
-import { listQuickFiles, listUnitTestFiles, needsIsolation } from './scripts/test/test-plan.mjs'
+import { listQuickFiles, listVitestFiles, needsIsolation } from './scripts/test/test-plan.mjs'
 
 const isQuick = process.env.ORRERY_SUITE === 'quick'
-const files = isQuick ? listQuickFiles() : [...listUnitTestFiles(), 'tests/**/*.test.{ts,tsx}']
-const unitFiles = files.filter((file) => !file.startsWith('tests/'))
+const files = isQuick ? listQuickFiles() : listVitestFiles()
+const isolatedFiles = files.filter(needsIsolation)
+const sharedFiles = files.filter((file) => !isolatedFiles.includes(file))
+const isIntegrationTest = (file: string): boolean => file.startsWith('tests/')
+
+/** Only the integration tests need the built workers. */
+const listProjects = (suffix: string, include: string[], isolate: boolean) => [
+  {
+    extends: true as const,
+    test: {
+      name: `unit${suffix}`,
+      include: include.filter((file) => !isIntegrationTest(file)),
+      isolate,
+    },
+  },
+  {
+    extends: true as const,
+    test: {
+      name: `integration${suffix}`,
+      include: include.filter(isIntegrationTest),
+      isolate,
+      globalSetup: 'tests/support/global-setup.ts',
+      maxConcurrency: 2,
+    },
+  },
+]
 
 export default defineConfig({
   // Tests import lab exercises directly. Elsewhere, only the lab compiler resolves the `orrery`
@@ -34,32 +58,20 @@ export default defineConfig({
   ],
   test: {
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'unit',
-          include: unitFiles.filter((file) => !needsIsolation(file)),
-          isolate: false,
-        },
-      },
-      { extends: true, test: { name: 'isolated', include: unitFiles.filter(needsIsolation) } },
-      {
-        extends: true,
-        test: {
-          name: 'integration',
-          include: files.filter((file) => file.startsWith('tests/')),
-          globalSetup: 'tests/support/global-setup.ts',
-          maxConcurrency: 2,
-        },
-      },
+      ...listProjects('', sharedFiles, false),
+      ...listProjects(' (isolated)', isolatedFiles, true),
     ],
     setupFiles: 'tests/support/seed-property-tests.ts',
     // A test that ends without an assertion fails, such as one that loops over an empty list.
     expect: { requireAssertions: true },
-    tags: [{ name: 'slow', description: '`npm test` leaves this test to the selection.' }],
+    tags: [
+      { name: 'slow', description: '`npm test` leaves this test to the selection.' },
+      { name: 'real-time', description: 'No other test runs at the same time as this file.' },
+      { name: 'isolated', description: 'This file shares no modules with other files.' },
+    ],
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
-    // Each unit of `test:full` starts Vitest, which would transform the same modules every time.
+    // Each batch of `test:full` starts Vitest, which would transform the same modules every time.
     fsModuleCache: true,
     // Runs use separate processes, so more test workers than cores would only slow each other down.
     pool: 'forks',

@@ -3,6 +3,7 @@ import { copyFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'n
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { requiresLinux } from '../../tests/support/prerequisites.ts'
 import { findCommandArguments } from './command-arguments.ts'
 
 const commands = [
@@ -30,7 +31,7 @@ test.each(cases)('finds $expected in $args', ({ args, expected }) => {
   expect(findCommandArguments(args)).toEqual(expected)
 })
 
-describe.runIf(process.platform === 'linux')('the Linux launcher', () => {
+describe.runIf(requiresLinux())('the Linux launcher', () => {
   let folder: string
   beforeAll(() => {
     folder = mkdtempSync(path.join(os.tmpdir(), 'orrery launcher-'))

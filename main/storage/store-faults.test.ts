@@ -414,8 +414,8 @@ describe.each(Object.entries(stores))('%s', (name, store) => {
     },
   )
 
-  // A custom lab reports such a file among its faults.
-  test.skipIf(name.startsWith('labs/'))('a file in UTF-16 is read', async () => {
+  test('a file in UTF-16 is read', async ({ skip }) => {
+    skip(name.startsWith('labs/'), 'A custom lab reports such a file among its faults.')
     const { app, file } = await start()
     writeFileSync(file, `\uFEFF${readFileSync(file, 'utf8')}`, 'utf16le')
     const reopened = openApp(app.folder)

@@ -3,6 +3,7 @@ import path from 'node:path'
 import { expect, test, vi } from 'vitest'
 import type { ApiCallerWindow } from '../../app/contract/dispatcher.ts'
 import type { ImportSummary } from '../../app/contract/import-export.ts'
+import { requiresLinux } from '../../tests/support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../../tests/support/temporary-files.ts'
 import { createImportExportHandlers } from '../handlers/import-export.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
@@ -192,7 +193,7 @@ test('import: unknown, unsafe, and colliding names are rejected one by one', asy
   expect(Object.keys(readTree(folder))).toHaveLength(4)
 })
 
-test.runIf(process.platform === 'linux')(
+test.runIf(requiresLinux())(
   'export: it names what it leaves out, and the import accepts all the rest',
   async () => {
     const source = createFolder({

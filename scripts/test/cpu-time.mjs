@@ -20,18 +20,19 @@ function readProcess(pid) {
 }
 
 /**
- * Starts to measure, and returns a function that stops and returns the CPU seconds.
+ * Starts to measure. `at` returns the CPU seconds until a time, or 0 if nothing was measured.
  *
  * The kernel adds a process's time to its parent only if the parent waits for it, which a test
  * worker often does not. Polling finds those processes, but it misses the last moments of each.
  * Both methods can only count too little, so the result is the larger one.
- * @param {number} rootPid
- * @returns {() => number | undefined}
+ * @param {number | undefined} rootPid
+ * @returns {{ stop: () => void, at: (ms: number) => number }}
  */
 export function measureCpuTime(rootPid) {
-  if (process.platform !== 'linux') return () => undefined
+  if (process.platform !== 'linux' || rootPid === undefined) return { stop: () => {}, at: () => 0 }
   const ticksByPid = new Map([[rootPid, 0]])
-  let mostTicks = 0
+  /** @type {{ ms: number, ticks: number }[]} */
+  const samples = []
   const poll = () => {
     const pids = readdirSync('/proc').map(Number).filter(Number.isInteger)
     let kernelTicks = 0
@@ -41,11 +42,12 @@ export function measureCpuTime(rootPid) {
       kernelTicks += ownTicks + childTicks
     }
     const polledTicks = [...ticksByPid.values()].reduce((a, b) => a + b)
-    mostTicks = Math.max(mostTicks, kernelTicks, polledTicks)
+    const ticks = Math.max(samples.at(-1)?.ticks ?? 0, kernelTicks, polledTicks)
+    samples.push({ ms: Date.now(), ticks })
   }
   const timer = setInterval(poll, pollMs)
-  return () => {
-    clearInterval(timer)
-    return Math.round((10 * mostTicks) / ticksPerSecond) / 10
+  return {
+    stop: () => clearInterval(timer),
+    at: (ms) => (samples.findLast((sample) => sample.ms <= ms)?.ticks ?? 0) / ticksPerSecond,
   }
 }

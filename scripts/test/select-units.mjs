@@ -11,8 +11,8 @@ import { getLabPath } from './test-steps.mjs'
 
 const requiredPattern = /^tests\/compatibility\/|^(tests|main)\/.*consent/
 const testFilePattern = /\.(test|spec)\.tsx?$/
-/** A turn is short enough for the rotation's share of `.ci/run` on two cores. */
-const turnSeconds = 300
+/** A turn must be short enough for the rotation's share of `.ci/run` on two cores. */
+const turnCount = 30
 
 /**
  * Returns the labs whose files have changed, beginning with those of the newest change.
@@ -76,8 +76,7 @@ const listNeighbors = ({ name, files }, units) =>
  * @param {number} commitNumber
  */
 function rotateUnits(units, commitNumber) {
-  const totalSeconds = units.reduce((sum, { seconds }) => sum + seconds, 0)
-  const turns = divideUnits(units, Math.ceil(totalSeconds / turnSeconds))
+  const turns = divideUnits(units, turnCount)
   const first = commitNumber % turns.length
   return [...turns.slice(first), ...turns.slice(0, first)].flatMap((turn) =>
     turn.toSorted((a, b) => b.seconds - a.seconds),

@@ -19,13 +19,15 @@ export const selectionOptions = /** @type {const} */ ({
 
 /** Only `--plan` uses this estimate of the installation and of the steps that always run. */
 const fixedCiSeconds = 660
+/** A batch takes units ahead of their turn, so a longer one would displace the other rules. */
+const maxBatchSeconds = 120
 const omissionsFile = 'out/omitted-tests.txt'
 
 /** @param {string} text */
 const print = (text) => process.stdout.write(`${text}\n`)
 
 /**
- * Lists the units that did not finish in a file, and returns a summary.
+ * Lists the units that did not finish in a file, and returns the lines of a summary.
  * @param {readonly PlannedUnit[]} units
  * @param {readonly string[]} finished
  */
@@ -34,8 +36,8 @@ function reportOmissions(units, finished) {
   const lines = omitted.map(({ name, reason }) => `${name} (${reason})\n`)
   mkdirSync(path.join(root, 'out'), { recursive: true })
   writeFileSync(path.join(root, omissionsFile), lines.join(''))
-  if (lines.length === 0) return undefined
-  return `Omitted ${lines.length} units for lack of time. ${omissionsFile} lists them.`
+  if (lines.length === 0) return []
+  return [`Omitted ${lines.length} units for lack of time. ${omissionsFile} lists them.`]
 }
 
 /**
@@ -51,7 +53,7 @@ function printPlan(units, seconds) {
     planned.push(unit.name)
     remainingSeconds -= unit.seconds / defaultJobs
   }
-  print(reportOmissions(units, planned) ?? '')
+  reportOmissions(units, planned).forEach(print)
 }
 
 /**
@@ -79,13 +81,12 @@ export function selectSteps(command, { base, minutes, plan, bail = false }) {
     setDeadline(startedMs + seconds * 1_000)
     /** @type {string[]} */
     const finished = []
-    // A unit that is stopped writes no report, so it must not continue after a failure.
     const result = await createUnitsStep('selection', createScheduler(units, getRemainingSeconds), {
       bail,
-      endsAtFailure: true,
+      getBatchSeconds: () => Math.min(maxBatchSeconds, getRemainingSeconds()),
       onFinish: ({ name }) => void finished.push(name),
     })()
-    return { ...result, remark: reportOmissions(units, finished) }
+    return { ...result, remarks: reportOmissions(units, finished) }
   }
   return [createBuildStep('app'), runSelection]
 }

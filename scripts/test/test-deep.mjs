@@ -15,6 +15,7 @@ import { labFile } from './test-plan.mjs'
 import {
   createBuildStep,
   createProgramStep,
+  createStepRecord,
   createVitestStep,
   listLabs,
   parseCommandLine,
@@ -56,9 +57,9 @@ const createShardStep = (lab) => async () => {
   })
   mkdirSync(path.join(results, lab), { recursive: true })
   writeFileSync(path.join(results, lab, `${shard.number}.json`), stdout)
-  const passed = status === 0 || status === 3 ? 1 : 0
+  const record = createStepRecord(title, status === 0 || status === 3)
   const seconds = Math.round((Date.now() - startedMs) / 1_000)
-  return { title, passed, failed: 1 - passed, skipped: 0, seconds }
+  return { title, records: [record], seconds, wasStopped: false }
 }
 
 function listTestSteps() {

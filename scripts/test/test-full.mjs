@@ -2,8 +2,8 @@
  * `npm run test:full` runs every test file, lab, answer, and design. Its arguments select labs or
  * challenges by ID, or other tests by path.
  */
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { describeSources, ResultStore } from './full-run-results.mjs'
 import { describeDuration, divideUnits, listAllUnits, recordCpuTime } from './test-plan.mjs'
 import {
   createBuildStep,
@@ -39,7 +39,7 @@ if (values.measure && (values.thorough || process.platform !== 'linux'))
 if (values.measure) process.env.ORRERY_MEASURE = '1'
 const suite = values.thorough ? 'thorough' : 'full'
 const allUnits = listAllUnits()
-const progressFile = path.join(root, 'out', `test-${suite}-passed.txt`)
+const store = new ResultStore(path.join(root, 'out', `test-${suite}.jsonl`), describeSources())
 
 /** @param {string} argument */
 function selectUnits(argument) {
@@ -51,26 +51,11 @@ function selectUnits(argument) {
   return exitWithUsageError(`"${argument}" selects no test. Name a lab, a challenge, or a path.`)
 }
 
-/**
- * Repeating a few units must not discard the progress of all others.
- * @param {readonly TestUnit[]} units
- */
-function omitPassedUnits(units) {
-  mkdirSync(path.dirname(progressFile), { recursive: true })
-  appendFileSync(progressFile, '')
-  const restarted = new Set(values.continue ? [] : units.map(({ name }) => name))
-  const passed = readFileSync(progressFile, 'utf8')
-    .split('\n')
-    .filter((name) => !restarted.has(name))
-  if (!values.plan) writeFileSync(progressFile, passed.join('\n'))
-  return units.filter(({ name }) => !passed.includes(name))
-}
-
 const isComplete = positionals.length === 0
 const named = isComplete ? allUnits : positionals.flatMap(selectUnits)
 const distinct = [...new Map(named.map((unit) => [unit.name, unit])).values()]
 const selected = divideUnits(distinct, shard.total)[shard.number - 1] ?? []
-const waiting = omitPassedUnits(selected)
+const waiting = selected.filter((unit) => !(values.continue && store.hasPassed(unit)))
 if (values.plan) {
   for (const { name, measuredSeconds } of waiting) {
     const time = measuredSeconds === undefined ? 'not measured' : `${measuredSeconds} s`
@@ -78,7 +63,9 @@ if (values.plan) {
   }
 }
 if (values.continue)
-  process.stdout.write(`${waiting.length} of ${selected.length} units have not passed yet.\n`)
+  process.stdout.write(
+    `${waiting.length} of ${selected.length} units have not passed on these sources yet.\n`,
+  )
 if (!values.thorough) process.stdout.write(`${describeDuration(waiting)}\n`)
 
 /** @param {(unit: TestUnit) => boolean} canStart */
@@ -87,20 +74,36 @@ function takeUnit(canStart) {
   return index < 0 ? undefined : waiting.splice(index, 1)[0]
 }
 
-const unitsStep = createUnitsStep('tests', takeUnit, {
-  suite,
-  jobs: Number(values.jobs),
-  onFinish({ name }, { passed, failed, cpuSeconds }) {
-    // A unit that lacks a server or a program is skipped, which is neither a pass nor a time.
-    if (failed > 0 || passed === 0) return
-    appendFileSync(progressFile, `${name}\n`)
-    if (values.measure && cpuSeconds) recordCpuTime(name, cpuSeconds)
-  },
-})
+/** An interruption loses the current batches, and a shorter batch spends more on its start. */
+const [minBatchSeconds, maxBatchSeconds] = [60, 400]
+const jobs = Number(values.jobs)
+
+/** The last batches are shorter, so that all jobs end at about the same time. */
+function getBatchSeconds() {
+  const share = waiting.reduce((sum, { seconds }) => sum + seconds, 0) / jobs
+  return Math.max(minBatchSeconds, Math.min(share, maxBatchSeconds))
+}
+
+async function runUnits() {
+  store.discard(waiting)
+  const result = await createUnitsStep('tests', takeUnit, {
+    suite,
+    jobs,
+    getBatchSeconds,
+    onFinish(unit) {
+      store.add(unit)
+      // A unit that lacks a server or a program is skipped, which gives no time.
+      if (values.measure && unit.failed === 0 && unit.passed > 0)
+        recordCpuTime(unit.name, unit.cpuSeconds)
+    },
+  })()
+  return { ...result, remarks: store.summarize(selected) }
+}
+
 if (!values.plan) {
   await runSteps([
     ...(shard.number === 1 && isComplete ? [...listStaticSteps(), unusedCodeStep] : []),
     createBuildStep('app'),
-    unitsStep,
+    runUnits,
   ])
 }

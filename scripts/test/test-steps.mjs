@@ -3,120 +3,100 @@
  * one test.
  */
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { measureCpuTime } from './cpu-time.mjs'
+import { readJsonLines } from './test-report.mjs'
 import { spawnWithTimeLimit } from './test-time-limit.mjs'
 
 /**
- * @typedef {{ passed: number, failed: number, skipped: number }} Counts
- * @typedef {{ failures?: string[], wasStopped?: boolean, cpuSeconds?: number }} Details
- * @typedef {{ remark?: string | undefined }} Remark A line for the summary.
- * @typedef {Counts & Details & Remark & { title: string, seconds: number }} StepResult
+ * @import { TestRecord } from './test-report.mjs'
+ * @typedef {TestRecord & { cpuSeconds: number }} MeasuredRecord The time is since the last record.
  * @typedef {(log?: number) => Promise<StepResult>} Step `log` is a file that receives the output.
- * @typedef {(args: readonly string[], environment?: Environment) => Promise<boolean>} NodeRunner
  * @typedef {Readonly<Record<string, string>>} Environment
- * @typedef {import('vitest/node').JsonTestResults} VitestReport
- * @typedef {import('@playwright/test/reporter').JSONReport} PlaywrightReport
+ */
+
+/**
+ * @typedef {object} StepResult
+ * @property {string} title
+ * @property {readonly MeasuredRecord[]} records
+ * @property {number} seconds
+ * @property {boolean} wasStopped
+ * @property {readonly string[]} [remarks] Lines for the summary.
  */
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
-const noTests = { passed: 0, failed: 0, skipped: 0 }
 
-/**
- * A step that the time limit stops has neither passed nor failed.
- * @param {string} title
- * @param {(runNode: NodeRunner) => Promise<Counts>} run
- * @returns {Step}
- */
-const createStep = (title, run) => async (log) => {
-  if (log === undefined) process.stdout.write(`\n── ${title}\n`)
-  const startedMs = Date.now()
-  let [wasStopped, cpuSeconds] = [false, 0]
-  const counts = await run(async (args, environment = {}) => {
-    const env = { ...process.env, ...environment }
-    /** @type {import('node:child_process').StdioOptions} */
-    const stdio = log === undefined ? 'inherit' : ['ignore', log, log]
-    const child = spawnWithTimeLimit(args, { cwd: root, stdio, env }, () => {
-      wasStopped = true
-    })
-    const stopMeasuring = log !== undefined && child.pid ? measureCpuTime(child.pid) : undefined
-    const [code] = await once(child, 'close')
-    cpuSeconds += stopMeasuring?.() ?? 0
-    return code === 0
-  })
-  const seconds = Math.round((Date.now() - startedMs) / 1_000)
-  return { title, ...(wasStopped ? noTests : counts), wasStopped, seconds, cpuSeconds }
+/** @param {readonly TestRecord[]} records */
+export function countTests(records) {
+  /** @param {TestRecord['state']} state */
+  const count = (state) => records.filter((record) => record.state === state).length
+  return { passed: count('passed'), failed: count('failed'), skipped: count('skipped') }
 }
 
 /**
+ * Returns the record of a step that counts as one test.
+ * @param {string} title
+ * @param {boolean} hasPassed
+ * @returns {MeasuredRecord}
+ */
+export function createStepRecord(title, hasPassed) {
+  const state = hasPassed ? 'passed' : 'failed'
+  return { file: '', group: '', title, state, reason: '', endedMs: Date.now(), cpuSeconds: 0 }
+}
+
+/**
+ * Runs a Node.js program. If it reports no test, or fails without reporting a failure, its exit
+ * code counts as one test. A program that the time limit stops has no such result.
  * @param {string} title
  * @param {readonly string[]} args
+ * @param {Environment} environment
+ * @returns {Step}
  */
-export const createProgramStep = (title, args) =>
-  createStep(title, async (runNode) => ({
-    ...noTests,
-    [(await runNode(args)) ? 'passed' : 'failed']: 1,
-  }))
+export const createProgramStep =
+  (title, args, environment = {}) =>
+  async (log) => {
+    if (log === undefined) process.stdout.write(`\n── ${title}\n`)
+    const startedMs = Date.now()
+    const folder = mkdtempSync(path.join(tmpdir(), 'orrery-test-'))
+    const report = path.join(folder, 'report.jsonl')
+    writeFileSync(report, '')
+    const env = { ...process.env, ...environment, ORRERY_TEST_REPORT: report }
+    /** @type {import('node:child_process').StdioOptions} */
+    const stdio = log === undefined ? 'inherit' : ['ignore', log, log]
+    let stoppedMs = Infinity
+    const child = spawnWithTimeLimit(args, { cwd: root, stdio, env }, () => {
+      stoppedMs = Date.now()
+    })
+    const cpuTime = measureCpuTime(log === undefined ? undefined : child.pid)
+    const [code] = await once(child, 'close')
+    cpuTime.stop()
+    /** @type {TestRecord[]} */
+    const reported = readJsonLines(report)
+    rmSync(folder, { recursive: true, force: true })
+    // The signal makes the current test fail.
+    const records = reported.filter(({ endedMs }) => endedMs < stoppedMs)
+    const wasStopped = stoppedMs < Infinity
+    if (!wasStopped && (code === 0 ? records.length : countTests(records).failed) === 0)
+      records.push(createStepRecord(title, code === 0))
+    const totals = [...records.slice(0, -1).map(({ endedMs }) => endedMs), Infinity].map(cpuTime.at)
+    return {
+      title,
+      records: records.map((record, index) => ({
+        ...record,
+        cpuSeconds: (totals[index] ?? 0) - (totals[index - 1] ?? 0),
+      })),
+      seconds: Math.round((Date.now() - startedMs) / 1_000),
+      wasStopped,
+    }
+  }
 
 /** @param {'app' | 'workers'} target */
 export const createBuildStep = (target) =>
   createProgramStep('build', ['scripts/build.mjs', '--quiet', target])
-
-/**
- * Runs a test runner and reads its JSON report. A runner that fails without reporting a failure
- * counts as one failure.
- * @template Report
- * @param {(reportFile: string) => Promise<boolean>} run
- * @param {(report: Report) => Counts} countTests
- */
-async function runWithReport(run, countTests) {
-  const folder = mkdtempSync(path.join(tmpdir(), 'orrery-test-'))
-  const file = path.join(folder, 'report.json')
-  try {
-    const succeeded = await run(file)
-    const counts = countTests(JSON.parse(readFileSync(file, 'utf8')))
-    return succeeded ? counts : { ...counts, failed: Math.max(counts.failed, 1) }
-  } catch (error) {
-    // A runner that is stopped can leave no report, or a part of one.
-    return { ...noTests, failed: 1, failures: [String(error)] }
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
-}
-
-/**
- * The summary repeats the start of each error, because a long log can lose its beginning.
- * @param {string} test
- * @param {string | undefined} error
- */
-const formatFailure = (test, error) =>
-  error ? [[test, ...error.split('\n').filter(Boolean).slice(0, 8)].join('\n      ')] : []
-
-/** @param {VitestReport} report */
-function countVitestResults({ numPassedTests, numFailedTests, testResults }) {
-  // A file that fails to load reports no tests, so it counts as one failure.
-  const unloaded = testResults.filter(
-    ({ status, assertionResults }) => status === 'failed' && assertionResults.length === 0,
-  )
-  const skipped = testResults
-    .flatMap(({ assertionResults }) => assertionResults)
-    .filter(({ status }) => !['passed', 'failed'].includes(status))
-  return {
-    passed: numPassedTests,
-    failed: numFailedTests + unloaded.length,
-    skipped: skipped.length,
-    failures: testResults.flatMap(({ name, message, assertionResults }) =>
-      [{ title: '', failureMessages: [message] }, ...assertionResults].flatMap(
-        ({ title, failureMessages }) =>
-          formatFailure(`${path.relative(root, name)} ${title}`, failureMessages?.[0]),
-      ),
-    ),
-  }
-}
 
 /**
  * @param {string} title
@@ -124,34 +104,9 @@ function countVitestResults({ numPassedTests, numFailedTests, testResults }) {
  * @param {Environment} environment
  */
 export function createVitestStep(title, args, environment) {
-  const command = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json']
-  return createStep(title, (runNode) =>
-    runWithReport(
-      (file) => runNode([...command, `--outputFile.json=${file}`, ...args], environment),
-      countVitestResults,
-    ),
-  )
-}
-
-/**
- * @param {PlaywrightReport['suites'][number]} suite
- * @returns {string[]}
- */
-const listSpecFailures = ({ specs, suites = [] }) => [
-  ...specs.flatMap(({ file, line, title, tests }) => {
-    const [error] = tests.flatMap(({ results }) => results).flatMap(({ errors }) => errors)
-    const place = error?.location ?? { file, line }
-    return formatFailure(`${path.basename(place.file)}:${place.line} ${title}`, error?.message)
-  }),
-  ...suites.flatMap(listSpecFailures),
-]
-
-/** @param {PlaywrightReport} report */
-function countPlaywrightResults({ stats, suites }) {
-  // A test that passes only on a retry counts as a failure.
-  const failed = stats.unexpected + stats.flaky
-  const failures = suites.flatMap(listSpecFailures)
-  return { passed: stats.expected, failed, skipped: stats.skipped, failures }
+  const reporters = ['--reporter=default', '--reporter=./scripts/test/vitest-reporter.mjs']
+  const command = ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...args]
+  return createProgramStep(title, command, environment)
 }
 
 /**
@@ -160,13 +115,9 @@ function countPlaywrightResults({ stats, suites }) {
  * @param {Environment} environment
  */
 export function createBrowserStep(args, environment = {}, title = 'window tests') {
-  const command = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json', ...args]
-  return createStep(title, (runNode) =>
-    runWithReport(
-      (file) => runNode(command, { ...environment, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
-      countPlaywrightResults,
-    ),
-  )
+  const reporters = '--reporter=list,./scripts/test/playwright-reporter.mjs'
+  const command = ['node_modules/@playwright/test/cli.js', 'test', reporters, ...args]
+  return createProgramStep(title, command, environment)
 }
 
 const knip = 'node_modules/knip/bin/knip.js'
@@ -192,6 +143,13 @@ export function listStaticSteps(labs = []) {
 }
 
 /**
+ * The summary repeats the start of each error, because a long log can lose its beginning.
+ * @param {TestRecord} record
+ */
+const formatFailure = ({ file, title, reason }) =>
+  [`${file} ${title}`.trim(), ...reason.split('\n').filter(Boolean).slice(0, 8)].join('\n      ')
+
+/**
  * Runs the steps in order, prints a summary, and sets the exit code.
  * @param {Iterable<Step>} steps
  * @param {boolean} stopsAtFailure
@@ -202,20 +160,19 @@ export async function runSteps(steps, stopsAtFailure = false) {
   for (const step of steps) {
     const result = await step()
     results.push(result)
-    if (stopsAtFailure && result.failed > 0) break
+    if (stopsAtFailure && countTests(result.records).failed > 0) break
   }
   process.stdout.write('\n')
-  for (const { title, failed, seconds, failures = [], remark } of results) {
-    process.stdout.write(`${failed > 0 ? '✗' : '✓'} ${title} (${seconds} s)\n`)
-    for (const failure of failures.slice(0, 10)) process.stdout.write(`    ${failure}\n`)
-    if (remark) process.stdout.write(`    ${remark}\n`)
+  for (const { title, records, seconds, remarks = [] } of results) {
+    const failures = records.filter(({ state }) => state === 'failed')
+    process.stdout.write(`${failures.length > 0 ? '✗' : '✓'} ${title} (${seconds} s)\n`)
+    const details = failures.filter((failure) => failure.title !== title).slice(0, 10)
+    for (const line of [...details.map(formatFailure), ...remarks])
+      process.stdout.write(`    ${line}\n`)
   }
-  /** @param {keyof Counts} key */
-  const sum = (key) => results.reduce((total, result) => total + result[key], 0)
-  process.stdout.write(
-    `\n${sum('passed')} passed, ${sum('failed')} failed, ${sum('skipped')} skipped\n`,
-  )
-  process.exitCode = sum('failed') === 0 ? 0 : 1
+  const { passed, failed, skipped } = countTests(results.flatMap(({ records }) => records))
+  process.stdout.write(`\n${passed} passed, ${failed} failed, ${skipped} skipped\n`)
+  process.exitCode = failed === 0 ? 0 : 1
 }
 
 /**

@@ -1,11 +1,10 @@
 /** Runs small labs whose services use amqplib. */
-import { afterAll, beforeAll } from 'vitest'
+
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { eventKindNames } from '../../app/model/trace/format.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 export interface AmqpLab {
   /** The code of each service. `go` is called on the first one with 1, 2, …, every 100 ms. */
@@ -46,11 +45,6 @@ export default lab({
 
 /** Starts a lab process for the test file, and returns the function that runs a lab in it. */
 export function useAmqpLabs(): (lab: AmqpLab) => ReturnType<typeof runProgram> {
-  let supervisor: Supervisor
-  beforeAll(() => {
-    supervisor = createRealSupervisor()
-  })
-  afterAll(() => supervisor.close())
   return (lab) => runProgram(supervisor, createAmqpSpec(lab))
 }
 

@@ -1,4 +1,5 @@
 /** Compares the current rules with RabbitMQ 4, because the system's server is often older. */
+
 import { writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -6,6 +7,7 @@ import { afterAll, beforeAll, describe, vi } from 'vitest'
 import { readMachineInfo } from '../../app/simulation/supervisor/machine-info.ts'
 import { PrivateRabbitMq } from '../../workers/servers/infrastructure/private-rabbitmq.ts'
 import { findRabbitMqPrograms } from '../../workers/servers/interprocess/find-programs.ts'
+import { requires } from '../support/prerequisites.ts'
 import { useAmqpLabs } from './amqp-lab.ts'
 import { compareWithRabbitMq } from './compare-with-rabbitmq.ts'
 
@@ -14,12 +16,8 @@ vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 })
 const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir())
 const rabbitmq = process.env.ORRERY_RABBITMQ_4
 const programs = rabbitmq ? findRabbitMqPrograms({ ...machine, rabbitmq }) : null
-if (programs === null)
-  process.stderr.write(
-    'The comparison with RabbitMQ 4 is skipped, because ORRERY_RABBITMQ_4 names no installation.\n',
-  )
 
-describe.skipIf(programs === null)('RabbitMQ 4', () => {
+describe.runIf(requires(programs, 'RabbitMQ 4 in ORRERY_RABBITMQ_4'))('RabbitMQ 4', () => {
   let broker: PrivateRabbitMq
   beforeAll(async () => {
     broker = await PrivateRabbitMq.create(programs!, machine.temporary)

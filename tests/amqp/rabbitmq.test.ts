@@ -1,4 +1,5 @@
 /** Runs amqplib on real servers. */
+
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import {
   type ExistingServers,
@@ -6,6 +7,7 @@ import {
   serverTestTimeoutMs,
   startExistingServers,
 } from '../servers/existing-servers.ts'
+import { requires } from '../support/prerequisites.ts'
 import {
   type AmqpLab,
   consumer,
@@ -19,7 +21,7 @@ import {
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
 
-describe.skipIf(!hasServers)('RabbitMQ', () => {
+describe.runIf(requires(hasServers, 'PostgreSQL and RabbitMQ servers'))('RabbitMQ', () => {
   const run = useAmqpLabs()
   let servers: ExistingServers
   beforeAll(async () => {

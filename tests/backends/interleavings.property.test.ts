@@ -1,5 +1,6 @@
 // @module-tag slow
 /** Random interleavings of transactions have the same results here and on a PostgreSQL server. */
+
 import * as fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -7,6 +8,7 @@ import { bootPostgres, type EmbeddedDatabase } from '../../workers/postgres/embe
 import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixtures.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { startRealPostgres } from '../libraries/real-postgres.ts'
+import { requires } from '../support/prerequisites.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 import {
   blocked,
@@ -113,35 +115,42 @@ async function run(
   return log
 }
 
-describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL server', () => {
-  let server: Awaited<ReturnType<typeof startRealPostgres>>
-  let monitor: pg.Client
-  let database: EmbeddedDatabase
-  beforeAll(async () => {
-    server = await startRealPostgres()
-    monitor = new pg.Client(server.config)
-    await monitor.connect()
-    database = await bootPostgres(await loadTestPostgresImage())
-    database.snapshot()
-  }, 120_000)
-  afterAll(async () => {
-    await monitor.end()
-    await server.stop()
-    database.close()
-  })
-
-  test('agrees on random interleavings', { timeout: 3_600_000 }, async () => {
-    const outcomes = new Set<string>()
-    const property = fc.property(schedule, async (input) => {
-      database.restore()
-      const log = await run(input, createEmbeddedSessions(database.port))
-      expect(log).toEqual(await run(input, createServerSessions(server.config, monitor)))
-      for (const line of log) outcomes.add(line.split(' → ')[1] ?? '')
+describe.runIf(requires((installedPostgresBinaries?.major ?? 0) >= 18, 'PostgreSQL 18'))(
+  'with a PostgreSQL server',
+  () => {
+    let server: Awaited<ReturnType<typeof startRealPostgres>>
+    let monitor: pg.Client
+    let database: EmbeddedDatabase
+    beforeAll(async () => {
+      server = await startRealPostgres()
+      monitor = new pg.Client(server.config)
+      await monitor.connect()
+      database = await bootPostgres(await loadTestPostgresImage())
+      database.snapshot()
+    }, 120_000)
+    afterAll(async () => {
+      await monitor.end()
+      await server.stop()
+      database.close()
     })
-    await fc.assert(property, { seed: 1, numRuns: isDeepTestRun ? 2_000 : 60, endOnFailure: true })
-    // The sample has a deadlock, a serialization failure, both timeouts, and a crash in a wait.
-    expect([...outcomes]).toEqual(
-      expect.arrayContaining([blocked, '40P01', '40001', '55P03', '57014', '57P01', '23505']),
-    )
-  })
-})
+
+    test('agrees on random interleavings', { timeout: 3_600_000 }, async () => {
+      const outcomes = new Set<string>()
+      const property = fc.property(schedule, async (input) => {
+        database.restore()
+        const log = await run(input, createEmbeddedSessions(database.port))
+        expect(log).toEqual(await run(input, createServerSessions(server.config, monitor)))
+        for (const line of log) outcomes.add(line.split(' → ')[1] ?? '')
+      })
+      await fc.assert(property, {
+        seed: 1,
+        numRuns: isDeepTestRun ? 2_000 : 60,
+        endOnFailure: true,
+      })
+      // The sample has a deadlock, a serialization failure, both timeouts, and a crash in a wait.
+      expect([...outcomes]).toEqual(
+        expect.arrayContaining([blocked, '40P01', '40001', '55P03', '57014', '57P01', '23505']),
+      )
+    })
+  },
+)

@@ -1,7 +1,7 @@
 /** The explanation of a wrong board includes the decision that differs from the reference. */
 
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { type DesignRun, DesignRunGroup } from '../../app/design/challenge/design-run.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
@@ -19,14 +19,12 @@ import { isOverload } from '../../renderer/screens/whiteboard/model/classify-fai
 import { analyzeBoard } from '../../renderer/screens/whiteboard/model/design.ts'
 import { markFailure } from '../../renderer/screens/whiteboard/overview/mark-failure.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { queue, sharedCache } from './board-changes.ts'
 import { listOutcomes } from './design-cases.ts'
 
 const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
-const supervisor = createRealSupervisor(0, 2)
-afterAll(() => supervisor.close())
 
 async function judge(
   id: string,

@@ -28,13 +28,13 @@ const selection = readSelection('ORRERY_DESIGNS')
 const { judge, submitRenamed, close } = createCaseJudge(root)
 afterAll(close)
 
-/** `bank/3-of-10` selects every tenth design. */
-function isSelected(id: string, index: number): boolean {
-  if (selection === undefined) return true
-  return selection.some((selector) => {
-    const [, challenge, number, total] = /^(.+)\/(\d+)-of-(\d+)$/.exec(selector) ?? []
-    return challenge === id && index % Number(total) === Number(number) - 1
-  })
+/** Returns the units of a challenge. The unit `bank/3-of-10` has every tenth design. */
+const listUnits = (id: string): string[] =>
+  selection?.filter((unit) => unit.startsWith(`${id}/`)) ?? [`${id}/1-of-1`]
+
+function isInUnit(unit: string, index: number): boolean {
+  const [, number, total] = /(\d+)-of-(\d+)$/.exec(unit)!
+  return index % Number(total) === Number(number) - 1
 }
 
 /**
@@ -44,12 +44,19 @@ function isSelected(id: string, index: number): boolean {
 const isSubmitted = ({ name }: DesignCase): boolean => isThoroughTestRun || name === 'board-stage-4'
 
 for (const challenge of readChallenges(path.join(root, 'patterns'))) {
-  const { cases, arrows } = await import(`./designs/${challenge.id}.ts`)
-  const all = [...listNamedBoards(challenge), ...listArrowCases(challenge, arrows)]
-  describe(challenge.id, () => testChallenge(challenge, cases, all))
+  for (const unit of listUnits(challenge.id)) {
+    const { cases, arrows } = await import(`./designs/${challenge.id}.ts`)
+    const all = [...listNamedBoards(challenge), ...listArrowCases(challenge, arrows)]
+    describe(unit, () => testUnit(unit, challenge, cases, all))
+  }
 }
 
-function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: NamedBoard[]): void {
+function testUnit(
+  unit: string,
+  challenge: Challenge,
+  cases: ChallengeCases,
+  boards: NamedBoard[],
+): void {
   test('has a second passing design and at least eight invalid ones', ({ expect }) => {
     expect(cases.designs.filter(({ fails }) => fails === undefined).length).toBeGreaterThan(0)
     const others = hasHandwrittenReferences(challenge)
@@ -62,7 +69,7 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Name
   const { measurements } = readAnswer(challenge)
   const firstRenamed = challenge.id === 'bank' && items.find(({ variable }) => variable)
   for (const [index, item] of items.entries()) {
-    if (!isSelected(challenge.id, index)) continue
+    if (!isInUnit(unit, index)) continue
     const { name, stage, fails } = item
     const outcome = fails === undefined ? 'passes' : `fails ${fails} in`
     test(`${name} ${outcome} stage ${stage}`, { timeout: 300_000 }, async (context) => {

@@ -1,8 +1,8 @@
 /** Builds and runs a lab with every component, whose service `api` receives one call of `run`. */
-import { afterAll } from 'vitest'
+
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 export interface ComponentLab {
   readonly code: string
@@ -63,8 +63,6 @@ export default [always('The result is valid', (run) =>
 
 /** Call this at the top level of a test file. */
 export function createComponentRunner() {
-  const supervisor = createRealSupervisor(0, 1)
-  afterAll(() => supervisor.close())
   async function run(lab: ComponentLab) {
     const { result, texts } = await runProgram(supervisor, createComponentSpec(lab))
     const problem = result.error ?? result.uncaught[0]

@@ -1,12 +1,10 @@
 /** Runs small labs with a shared cache, an object store, and a CDN. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const header = `import { handle, log, sleep } from 'orrery'
 import { createCdnClient, createObjectStoreClient } from 'orrery/storage'

@@ -1,4 +1,5 @@
 /** Compares the simulated client and cache with the real client and a private Redis server. */
+
 import { EventEmitter } from 'node:events'
 import path from 'node:path'
 import { createClient } from '@redis/client'
@@ -15,6 +16,7 @@ import { createRedisErrors } from '../../app/simulation/platform/modules/redis/e
 import { redisMethods } from '../../app/simulation/platform/modules/redis/methods.ts'
 import { nodeHostFunctions } from '../../workers/simulation/host-functions.ts'
 import { createLuaScriptRunner } from '../../workers/simulation/lua/script-runner.ts'
+import { requires } from '../support/prerequisites.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 import { luaScripts } from './lua-scripts.ts'
 import { type ClientCall, createArgumentGenerators, ttlUnitSeconds } from './random-commands.ts'
@@ -153,7 +155,7 @@ test('declares and compares exactly the methods that exist', () => {
   expect([...createArgumentGenerators(new SeededRandom(1, 0)).keys()].sort()).toEqual(methods)
 })
 
-describe.skipIf(!redisInstallation)('a real Redis server', () => {
+describe.runIf(requires(redisInstallation, 'a Redis server'))('a real Redis server', () => {
   let server: RedisServer
   let real: { flushAll(): Promise<unknown>; scriptFlush(): Promise<unknown>; destroy(): void }
 

@@ -1,8 +1,10 @@
 /** Runs the same code in the simulation and with node-redis, while Redis pauses or restarts. */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClient, defineScript } from '@redis/client'
 import { RateLimiterRedis } from 'rate-limiter-flexible'
 import { expect, onTestFinished, test } from 'vitest'
+import { requires } from '../support/prerequisites.ts'
 import { createComponentRunner, createService } from './component-lab.ts'
 import { drawBlockingProgram, drawSubscriptionProgram } from './overlapping-calls.ts'
 import { programHelpers, redisPrograms } from './redis-programs.ts'
@@ -56,7 +58,10 @@ for (const seed of [1, 2, 3, 4, 5, 6]) {
   programs[`blocked clients with seed ${seed}`] = drawBlockingProgram(seed)
 }
 
-test.skipIf(!redisInstallation).each(Object.keys(programs))('%s', async (name) => {
-  const program = programHelpers + programs[name]
-  expect((await runSimulated(program)).value).toEqual(await runReal(program))
-})
+test.runIf(requires(redisInstallation, 'a Redis server')).each(Object.keys(programs))(
+  '%s',
+  async (name) => {
+    const program = programHelpers + programs[name]
+    expect((await runSimulated(program)).value).toEqual(await runReal(program))
+  },
+)

@@ -6,11 +6,6 @@ import os from 'node:os'
 import path from 'node:path'
 
 export const redisInstallation = process.env.ORRERY_REDIS
-if (!redisInstallation) {
-  process.stderr.write(
-    'The comparison with Redis is skipped. Set ORRERY_REDIS to an installation of Redis 8.4 or later.\n',
-  )
-}
 
 export class RedisServer {
   readonly #folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-redis-'))

@@ -1,4 +1,5 @@
 /** Evaluates the probes in the built realm, in this version of Node.js and in Chromium. */
+
 import { execFileSync } from 'node:child_process'
 import vm from 'node:vm'
 import { chromium } from '@playwright/test'
@@ -9,6 +10,7 @@ import { chromiumFlags, findBrowser } from '../e2e/browser.ts'
 import { launchSheetBrowser } from '../figures/figure-sheet.ts'
 import { runServicesAndCollectLogs } from '../globals/run-services.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { requires, requiresLinux } from '../support/prerequisites.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 import expected from './engine-results.json' with { type: 'json' }
 
@@ -37,7 +39,7 @@ test(`gives the expected results in Node.js ${process.versions.node}`, async () 
 })
 
 // On other computers, the compiler of Node.js can fuse a multiplication with an addition.
-test.runIf(process.platform === 'linux' && process.arch === 'x64')(
+test.runIf(requiresLinux() && requires(process.arch === 'x64', 'an x64 CPU'))(
   'expects the results of Node.js without the realm',
   async () => {
     const { math, language, microtasks } = await evaluateInNode(createProgram(false))
@@ -68,7 +70,7 @@ test('gives the expected results in Chromium', async () => {
 })
 
 // The tests' Chromium is closer to the pinned Electron than any version of Node.js is.
-test.runIf(process.platform === 'linux')('sets only V8 flags that Chromium has', async () => {
+test.runIf(requiresLinux())('sets only V8 flags that Chromium has', async () => {
   const { executablePath, environment } = await findBrowser()
   const env = { ...process.env, ...environment }
   const version = execFileSync(executablePath, ['--version'], { env, encoding: 'utf8' })

@@ -1,6 +1,6 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { drawLabFigures } from './draw-figures.tsx'
 import { listTexts } from './view-samples.ts'
@@ -139,9 +139,6 @@ const cases: readonly Case[] = [
     omits: /the sum is unchanged/,
   },
 ]
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 test.each(cases)('$lab draws what its edited code did', async (testCase) => {
   const { lab, address, edit, shows, omits } = testCase

@@ -1,11 +1,12 @@
 /**
  * Verifies that invalid arguments to SDK functions produce a clear error or warning on both hosts.
  */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { SeededRandom } from '../../app/simulation/engine/random.ts'
 import { serviceSdkExports } from '../../workers/compile/sdk-exports.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 import {
   argumentTestPrelude,
@@ -14,9 +15,6 @@ import {
   sdkArgumentCases,
 } from './argument-table.ts'
 import { listDeclaredParameters } from './declared-parameters.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const lab: LabFiles = {
   id: 'arguments',

@@ -2,12 +2,10 @@
  * Verifies that changes to JavaScript built-ins are isolated between services, instance restarts,
  * migration discovery, and runs.
  */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './run-services.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 const head = "import { handle, log, sleep } from 'orrery'\nconst any = (it: unknown) => it as any\n"
 const createLoggingService = (expression: string) => `${head}

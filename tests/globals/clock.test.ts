@@ -2,12 +2,10 @@
  * Verifies that virtual time does not advance during synchronous code and that busy-waiting is
  * reported.
  */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './run-services.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 const waits = [
   'const end = Date.now() + 50\n  while (Date.now() < end) {}',

@@ -1,10 +1,8 @@
 /** Compares `Headers`, `Request`, `Response`, and HMAC in Orrery with those of Node.js. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './run-services.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 const helpers = `
 const url = 'http://shop/a?b#c'

@@ -1,15 +1,13 @@
 /** Verifies that each global and export of Node.js exists in a service or is refused by name. */
+
 import { execFileSync } from 'node:child_process'
 import { isBuiltin } from 'node:module'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
 import { supportPackages } from '../../app/model/sdk/libraries.ts'
 import { compileService } from '../../workers/compile.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const moduleNames = [...Object.keys(builtinModules), ...supportPackages.map(({ name }) => name)]
   .filter((name) => isBuiltin(name) && !findBuiltinModule(name)?.isInternal)

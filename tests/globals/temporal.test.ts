@@ -1,12 +1,10 @@
 /** Verifies that `Temporal` and UUIDs read the virtual clock, and that local time is always UTC. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { runEpochMs } from '../../app/model/protocol/run-epoch.ts'
 import { compileLab } from '../../workers/compile.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 function runApp(code: string, options = '{}') {
   const source = `import { handle, log, sleep } from 'orrery'\nhandle('go', () => 1)\n${code}`

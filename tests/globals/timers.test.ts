@@ -2,12 +2,10 @@
  * Runs the same programs in Orrery and in Node.js to verify that timers and abort signals behave
  * identically.
  */
-import { afterAll, expect, test, vi } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './run-services.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test, vi } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 const head = `import { handle, log, sleep } from 'orrery'\nhandle('go', () => 1)\n`
 

@@ -2,12 +2,10 @@
  * Evaluates the same expressions in Orrery and in Node.js to verify that the web APIs behave
  * identically.
  */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runServicesAndCollectLogs } from './run-services.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runServicesAndCollectLogs } from './run-services.ts'
 
 const expressions: readonly string[] = [
   // URL

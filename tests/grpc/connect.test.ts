@@ -1,5 +1,6 @@
 /** Runs the Connect libraries in the simulation, and reads their messages in the trace. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { listExampleInputs } from '../../app/analysis/inputs/recorded-inputs.ts'
 import { ServedRequestIndex } from '../../app/analysis/overview/served-requests.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
@@ -7,11 +8,8 @@ import { IndexedTrace } from '../../app/model/trace/indexes/indexed-trace.ts'
 import { describeEventDetail } from '../../app/model/trace/text/describe-event.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const lab = readLabFiles(labsFolder, 'rpc-and-rest')
 

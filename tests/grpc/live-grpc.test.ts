@@ -9,43 +9,48 @@ import { parseProto } from '../../app/model/protobuf/parse-proto.ts'
 import type { ProtoFile } from '../../app/model/protobuf/proto-types.ts'
 import { formatLiveActivity } from '../../workers/cli/output/live-report.ts'
 import { serveLab } from '../live/serve-lab.ts'
+import { requires } from '../support/prerequisites.ts'
 import { grpcurlFolder, runGrpcurl } from './grpcurl.ts'
 
 const timeout = 180_000
 
-test.skipIf(!grpcurlFolder)('grpcurl needs no .proto file', { timeout }, async () => {
-  const lab = await serveLab('rpc-and-rest')
-  const address = new URL(lab.http.bank!).host
-  const call = (method: string, body: object) =>
-    runGrpcurl('-plaintext', '-d', JSON.stringify(body), address, `bank.Bank/${method}`)
-  const pay = (id: string, from = 4) => call('Transfer', { from, to: 1, cents: 250, id })
+test.runIf(requires(grpcurlFolder, 'grpcurl'))(
+  'grpcurl needs no .proto file',
+  { timeout },
+  async () => {
+    const lab = await serveLab('rpc-and-rest')
+    const address = new URL(lab.http.bank!).host
+    const call = (method: string, body: object) =>
+      runGrpcurl('-plaintext', '-d', JSON.stringify(body), address, `bank.Bank/${method}`)
+    const pay = (id: string, from = 4) => call('Transfer', { from, to: 1, cents: 250, id })
 
-  expect(await runGrpcurl('-plaintext', address, 'describe')).toContain('( stream .bank.Credit )')
-  for (const id of ['a', 'b', 'c', 'd']) expect(await pay(id)).toBe('{}')
-  expect(await pay('e', 42)).toBe('ERROR: Code: NotFound Message: An account does not exist.')
-  expect((await call('ListCredits', { account: 1 })).match(/"id": "\w"/g)).toHaveLength(4)
-  expect(await call('ListCredits', { account: 42 })).toContain('Code: NotFound')
+    expect(await runGrpcurl('-plaintext', address, 'describe')).toContain('( stream .bank.Credit )')
+    for (const id of ['a', 'b', 'c', 'd']) expect(await pay(id)).toBe('{}')
+    expect(await pay('e', 42)).toBe('ERROR: Code: NotFound Message: An account does not exist.')
+    expect((await call('ListCredits', { account: 1 })).match(/"id": "\w"/g)).toHaveLength(4)
+    expect(await call('ListCredits', { account: 42 })).toContain('Code: NotFound')
 
-  await lab.waitFor(/ListCredits \{\\"account\\":42\}[^{]*"rpcStatus"/)
-  const lines = lab.activity.map((entry) => formatLiveActivity(entry)?.replace(/.* s {2}/, ''))
-  expect(lines.slice(3)).toEqual([
-    'bank  POST /bank.Bank/Transfer {"from":4,"to":1,"cents":250,"id":…  → OK',
-    'bank  POST /bank.Bank/Transfer {"from":42,"to":1,"cents":250,"id"…  → NOT_FOUND',
-    'bank  POST /bank.Bank/ListCredits {"account":1}  → OK',
-    'bank  POST /bank.Bank/ListCredits {"account":42}  → NOT_FOUND',
-  ])
-  expect(lab.activity.at(-1)).toMatchObject({ status: '200', rpcStatus: 'NOT_FOUND' })
+    await lab.waitFor(/ListCredits \{\\"account\\":42\}[^{]*"rpcStatus"/)
+    const lines = lab.activity.map((entry) => formatLiveActivity(entry)?.replace(/.* s {2}/, ''))
+    expect(lines.slice(3)).toEqual([
+      'bank  POST /bank.Bank/Transfer {"from":4,"to":1,"cents":250,"id":…  → OK',
+      'bank  POST /bank.Bank/Transfer {"from":42,"to":1,"cents":250,"id"…  → NOT_FOUND',
+      'bank  POST /bank.Bank/ListCredits {"account":1}  → OK',
+      'bank  POST /bank.Bank/ListCredits {"account":42}  → NOT_FOUND',
+    ])
+    expect(lab.activity.at(-1)).toMatchObject({ status: '200', rpcStatus: 'NOT_FOUND' })
 
-  // The same port still serves HTTP/1.1.
-  const headers = { 'content-type': 'application/json' }
-  const url = `${lab.http.bank}/bank.Bank/Transfer`
-  const response = await fetch(url, { method: 'POST', headers, body: '{}' })
-  expect(await response.json()).toMatchObject({ code: 'invalid_argument' })
+    // The same port still serves HTTP/1.1.
+    const headers = { 'content-type': 'application/json' }
+    const url = `${lab.http.bank}/bank.Bank/Transfer`
+    const response = await fetch(url, { method: 'POST', headers, body: '{}' })
+    expect(await response.json()).toMatchObject({ code: 'invalid_argument' })
 
-  await lab.type('crash bank')
-  expect(await pay('f')).toContain('Code: Unavailable')
-  await lab.stop()
-})
+    await lab.type('crash bank')
+    expect(await pay('f')).toContain('Code: Unavailable')
+    await lab.stop()
+  },
+)
 
 test('a method that the service lacks is unimplemented', { timeout }, async () => {
   const lab = await serveLab('rpc-and-rest')

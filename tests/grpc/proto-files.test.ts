@@ -1,4 +1,5 @@
 /** Compares Orrery's reading of `.proto` files with those of protoc and `@bufbuild/protobuf`. */
+
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -15,6 +16,7 @@ import { encodeFileDescriptor } from '../../app/model/protobuf/encode-descriptor
 import { generateModule } from '../../app/model/protobuf/generate-module.ts'
 import { parseProto } from '../../app/model/protobuf/parse-proto.ts'
 import { ProtoError, type ProtoFile } from '../../app/model/protobuf/proto-types.ts'
+import { requires } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { invalidFiles, toSource, unsupportedFiles, validFiles } from './proto-cases.ts'
 import { protocProgram } from './protoc.ts'
@@ -100,7 +102,7 @@ test('decodes a message as the library does, and shows unknown fields', () => {
   expect(decode(bytes.slice(0, -1))).toBeNull()
 })
 
-describe.skipIf(!protocProgram)('protoc', () => {
+describe.runIf(requires(protocProgram, 'protoc'))('protoc', () => {
   /** Returns the descriptor, or undefined if protoc rejects the file. */
   function compile(source: string): FileDescriptorProto | undefined {
     const cwd = createTestFolder('orrery-proto-')

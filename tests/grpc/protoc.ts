@@ -6,5 +6,3 @@ const folder = process.env.ORRERY_PROTOC
 const program = folder ? path.join(folder, 'bin', 'protoc') : 'protoc'
 
 export const protocProgram = spawnSync(program, ['--version']).status === 0 ? program : undefined
-if (!protocProgram)
-  process.stderr.write('The tests with protoc are skipped, because it is not installed.\n')

@@ -1,12 +1,10 @@
 /** Runs everyday programs, and tests the warnings about mistakes that the network would hide. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { everydayPrograms } from './everyday-programs.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function run(services: Readonly<Record<string, string>>, faults: RunSpec['faults'] = []) {
   const app = `import { call, handle, log } from 'orrery'

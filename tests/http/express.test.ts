@@ -1,15 +1,13 @@
 /** Compares Express and axios in the simulation with Node.js, and reproduces known mistakes. */
+
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createApp, probe } from './express-probe.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** Runs `body` once in the service `app`, and the code `server` in the service `shop`. */
 async function run(server: string, imports: string, body: string, changes: Partial<RunSpec> = {}) {

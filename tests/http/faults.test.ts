@@ -1,5 +1,6 @@
 /** Tests HTTP requests and aborted calls under faults, and what checks and exports see of them. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
@@ -10,11 +11,8 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createHttpRunSpec, type HttpLabSources, runHttpLab } from './run-http-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const server = `import { handle, self, serve, sleep } from 'orrery'
 let count = 0

@@ -1,11 +1,9 @@
 /** Compares `fetch` and `serve` on both hosts with Node.js and a real server on 127.0.0.1. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
+
+import { beforeAll, expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createClientProgram, runClientInNode } from './node-reference.ts'
 import { runHttpLab } from './run-http-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const handler = `async (request) => {
   const { pathname, search, searchParams } = new URL(request.url)

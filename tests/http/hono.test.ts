@@ -1,4 +1,5 @@
 /** Compares a Hono app in Orrery with the same app on Node.js and the real `@hono/node-server`. */
+
 import type { Server } from 'node:http'
 import { serve } from '@hono/node-server'
 import { Hono } from 'hono'
@@ -12,9 +13,10 @@ import { jwt, sign } from 'hono/jwt'
 import { routePath } from 'hono/route'
 import { timeout } from 'hono/timeout'
 import { validator } from 'hono/validator'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createClientProgram, runClientAgainst } from './node-reference.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
@@ -103,7 +105,6 @@ const expressions: readonly string[] = [
   "show(get('/broken'))",
 ]
 
-const supervisor = createRealSupervisor()
 let inNode: readonly string[]
 beforeAll(async () => {
   const imports = Object.assign({}, ...Object.values(importsByModule))
@@ -112,7 +113,6 @@ beforeAll(async () => {
   const server = serve({ fetch, port: 0, hostname: '127.0.0.1', overrideGlobalObjects: false })
   inNode = await runClientAgainst(server as Server, expressions)
 })
-afterAll(() => supervisor.close())
 
 const sources = {
   server: [

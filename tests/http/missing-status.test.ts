@@ -1,10 +1,8 @@
 /** A response of an RPC protocol must end with a status, or its client reports an error. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runHttpLab } from './run-http-lab.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runHttpLab } from './run-http-lab.ts'
 
 const stream = `new ReadableStream({
   async start(controller) {

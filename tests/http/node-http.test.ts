@@ -1,15 +1,13 @@
 /** Compares `node:http`, and Express and axios on top of it, with Node.js. */
+
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createApp, probe } from './node-http-probe.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function listen(server: http.Server): Promise<string> {
   await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -1,15 +1,13 @@
 /** Compares everything that a program prints with Node.js, and tests startups and streams. */
+
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { nodePrograms } from './node-programs.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const helpers = `const base = process.env.API_URL
   const attempt = async (task) => { try { await task() } catch (error) { console.log(error.name, error.code, error.message) } }

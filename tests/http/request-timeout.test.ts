@@ -1,10 +1,8 @@
 /** The expected statuses and times were measured on Node.js 24. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { runHttpLab } from './run-http-lab.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { runHttpLab } from './run-http-lab.ts'
 
 const createServer = (setup: string): string => `import { createServer } from 'node:http'
   const handler = (req, res) => {

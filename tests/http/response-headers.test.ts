@@ -1,7 +1,8 @@
 /** Compares the response headers of `@hono/node-server` with those of real Node.js processes. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+
+import { beforeAll, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runNodeProcesses } from './node-processes.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
@@ -36,7 +37,6 @@ const server = `import { serve } from '@hono/node-server'
   ${app.replace('globalThis.', '')}
   serve({ fetch: app.fetch, port: 3000 })`
 
-const supervisor = createRealSupervisor()
 let inNode: readonly string[]
 beforeAll(async () => {
   inNode = await runNodeProcesses(
@@ -44,7 +44,6 @@ beforeAll(async () => {
     () => {},
   )
 })
-afterAll(() => supervisor.close())
 
 test.each(['simulation', 'threads'] as const)('matches Node.js on the host %s', async (host) => {
   const { logs } = await runHttpLab(supervisor, { server, client }, { host })

@@ -1,13 +1,12 @@
 /** Runs the same service files in Orrery and as Node.js processes, which receive real signals. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { requiresLinux } from '../support/prerequisites.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runNodeProcesses, type ServiceSources } from './node-processes.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** The first request of the load, at 200 ms, runs the body. */
 const createApp = (body: string) => `
@@ -148,7 +147,7 @@ test.each(Object.entries(comparisons))('%s', async (_, comparison) => {
 })
 
 // Windows has no SIGSTOP, and it resets every connection of a killed process.
-test.runIf(process.platform === 'linux').each(Object.entries(comparisons))(
+test.runIf(requiresLinux()).each(Object.entries(comparisons))(
   'on Node.js, %s',
   async (_, { services, signals = {}, expected }) => {
     const logs = await runNodeProcesses(services, (text, kill) => {

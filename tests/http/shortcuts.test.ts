@@ -1,6 +1,7 @@
 /** The shortcuts that make HTTP fast must not be observable. */
+
 import * as fc from 'fast-check'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { Headers as SimulatedHeaders } from '../../app/simulation/platform/globals/headers.ts'
 import {
   type HostFunctions,
@@ -8,11 +9,8 @@ import {
 } from '../../app/simulation/platform/globals/host-functions.ts'
 import { createUrlClass } from '../../app/simulation/platform/globals/url.ts'
 import { nodeHostFunctions } from '../../workers/simulation/host-functions.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runHttpLab } from './run-http-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const join = (...pieces: string[]) =>
   fc.array(fc.constantFrom(...pieces), { maxLength: 4 }).map((it) => it.join(''))

@@ -2,13 +2,11 @@
  * The errors and their times were observed with Node.js 24 on Linux, against a server whose socket
  * discarded every packet. That takes minutes, so these tests do not repeat it.
  */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor(0, 1)
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const origin = `import { createServer } from 'node:http'
 import { handle, log, sleep } from 'orrery'

@@ -1,12 +1,13 @@
 /** Tests HTTP loads, and how their requests appear in checks, metrics, text, and exports. */
-import { afterAll, beforeAll, expect, test } from 'vitest'
+
+import { beforeAll, expect, test } from 'vitest'
 import { writeOtlpTrace } from '../../app/analysis/formats/otlp-trace.ts'
 import { eventSelectors } from '../../app/content/lesson/event-selectors.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { TrafficIndex } from '../../app/model/trace/indexes/traffic-routes.ts'
 import { describeEvent } from '../../app/model/trace/text/describe-event.ts'
 import { listCallViews } from '../../app/simulation/judging/checks/call-views.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
 const server = `import { serve } from 'orrery'
@@ -26,14 +27,12 @@ const checks = `always('rows', sql\`
     response_headers ->> 'retry-after', response_body) as because
   from http_calls where service = 'server' and status = 503\`)`
 
-const supervisor = createRealSupervisor()
 let run: Awaited<ReturnType<typeof runHttpLab>>
 beforeAll(async () => {
   const client = "await fetch('http://server/status/503', { method: 'PUT', body: '{}' })"
   const fetchLoad = "burst({ to: 'client', method: 'go', size: 1, startMs: 100 })"
   run = await runHttpLab(supervisor, { server, client, load: `${load}, ${fetchLoad}`, checks })
 }, 180_000)
-afterAll(() => supervisor.close())
 
 test('counts only 5xx responses as failed calls', () => {
   expect(run.result.error).toBeNull()

@@ -1,8 +1,10 @@
 /** Unusual input gets its ordinary result or a clear refusal on the command line. */
+
 import { readFileSync, truncateSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -56,24 +58,21 @@ test('the color codes in a service’s log do not reach the output', async () =>
   expect(out).not.toContain('\x1b')
 })
 
-test.skipIf(process.platform === 'win32')(
-  'a verdict appears if its file cannot be saved',
-  async () => {
-    const folder = createFolder({ 'results/keep': '' })
-    const file = path.join(folder, 'results', 'result.json')
-    // The program moves the folder, so every later write fails.
-    const program = `account=mv "${folder}/results" "${folder}/moved"; echo moved it; false`
-    const exercise = ['exercise', 'idempotency', 'store-key-atomically']
-    const { code, out, error } = await runOrreryCli(
-      ...exercise,
-      '--service',
-      program,
-      '--result',
-      file,
-    )
-    expect(out).toContain('moved it')
-    expect(error).toContain(`${file} could not be saved`)
-    expect(error).not.toMatch(/^\s+at /m)
-    expect(code).toBe(1)
-  },
-)
+test.runIf(requiresPosix())('a verdict appears if its file cannot be saved', async () => {
+  const folder = createFolder({ 'results/keep': '' })
+  const file = path.join(folder, 'results', 'result.json')
+  // The program moves the folder, so every later write fails.
+  const program = `account=mv "${folder}/results" "${folder}/moved"; echo moved it; false`
+  const exercise = ['exercise', 'idempotency', 'store-key-atomically']
+  const { code, out, error } = await runOrreryCli(
+    ...exercise,
+    '--service',
+    program,
+    '--result',
+    file,
+  )
+  expect(out).toContain('moved it')
+  expect(error).toContain(`${file} could not be saved`)
+  expect(error).not.toMatch(/^\s+at /m)
+  expect(code).toBe(1)
+})

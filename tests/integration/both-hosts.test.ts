@@ -1,16 +1,14 @@
 /** Verifies that the service SDK behaves the same in the simulation and on real threads. */
+
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runWithTrace } from '../support/traced-run.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const lab = readLabFiles(path.join(repositoryRoot, 'tests', 'fixtures'), 'sdk-lab')
 const hosts = ['simulation', 'threads'] as const

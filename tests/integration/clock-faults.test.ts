@@ -1,14 +1,11 @@
 /** Tests the effect of `skew` faults on service code, and the sweep that injects them. */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const createSpec = (files: Record<string, string>, faults: Fault[] = []): RunSpec => ({
   lab: { id: 'fixture', files },

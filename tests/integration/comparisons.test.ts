@@ -1,8 +1,9 @@
 /** Tests a lab's comparisons, from its files to the measured value of each run. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { runParallelSweep } from '../../app/simulation/supervisor/parallel-sweep.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const shop = (calls: number) => `
   import { call, handle } from 'orrery'
@@ -38,9 +39,6 @@ const lab: LabFiles = {
   },
 }
 const base: RunSpec = { lab, variant: 'pattern', scenario: 'calm', seed: 1, knobs: {} }
-
-const supervisor = createRealSupervisor(0, 2)
-afterAll(() => supervisor.close())
 
 const runComparisons = async (more: Partial<RunSpec> = {}, seeds = 1, parts = 1) => {
   const spec = { base: { ...base, ...more }, mode: 'comparisons', seeds } as const

@@ -1,23 +1,17 @@
 /** Transactions conflict as they do in production, and the results are reproducible. */
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+
+import { describe, expect, test, vi } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import {
   createScheduleLab,
   type TransactionSchedule,
   transactionSchedules,
 } from '../fixtures/schedules.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 const createSpec = (lab: LabFiles, overrides: Partial<RunSpec> = {}): RunSpec => {
   return { lab, variant: 'pattern', scenario: 'meeting', seed: 1, knobs: {}, ...overrides }

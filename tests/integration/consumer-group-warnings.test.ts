@@ -1,9 +1,7 @@
 /** Checks that consumer group warnings appear in a run's result, at the line that subscribed. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const bank = `import { handle, publish } from 'orrery'
 handle('deposit', (n) => publish('movements', n, { key: String(n) }))`

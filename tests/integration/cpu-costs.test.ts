@@ -1,15 +1,13 @@
 /** Tests the CPU costs that `lab.ts` declares, in both hosts. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { computeCriticalPath } from '../../app/model/trace/critical-path.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { HandlerByRowIndex } from '../../app/model/trace/indexes/handler-by-row.ts'
 import { OutageIndex } from '../../app/model/trace/indexes/outages.ts'
 import { buildRequestSpans } from '../../app/model/trace/spans.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const app = `import { call, enqueue, handle, log, publish } from 'orrery'
 handle('go', async (n) => {

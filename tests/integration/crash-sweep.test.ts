@@ -1,7 +1,7 @@
 /** A crash sweep reaches every instance, database, and the broker, and reports what it skipped. */
 
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import { type Replay, replayToRunSpec } from '../../app/analysis/replay/replay-format.ts'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
@@ -9,12 +9,10 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/judging/sweep/sampling.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-
-const supervisor = createRealSupervisor(0, 2)
-afterAll(() => supervisor.close())
 
 function shipped(id: string, scenario: string): RunSpec {
   const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)

@@ -1,12 +1,9 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { computeCriticalPath } from '../../app/model/trace/critical-path.ts'
 import { IndexedTrace } from '../../app/model/trace/indexes/indexed-trace.ts'
 import { buildRequestSpans } from '../../app/model/trace/spans.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 test.each([
   ['await Promise.race([work(5), sleep(50)])', ['work']],

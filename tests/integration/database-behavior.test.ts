@@ -1,14 +1,12 @@
 /** Services observe PostgreSQL's behavior in real lab processes. */
-import { afterAll, describe, expect, test, vi } from 'vitest'
+
+import { describe, expect, test, vi } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 interface Setup {
   /** The size of each instance's pool. */

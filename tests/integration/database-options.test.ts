@@ -1,12 +1,10 @@
 /** Tests the optional costs, the storage limit, and the read replicas of a lab's databases. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
 import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const migration = `
   create table t (id int primary key, v int);

@@ -1,10 +1,7 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { runProgram } from '../libraries/run-program.ts'
 import { createDatabaseSpec } from '../libraries/sql-probe-specs.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const code = `import { db, handle, log } from 'orrery'
 handle('go', () => {})

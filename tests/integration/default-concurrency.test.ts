@@ -1,11 +1,9 @@
 /** Transactions overlap in a lab that sets no database option. */
-import { afterAll, describe, expect, test } from 'vitest'
-import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { describe, expect, test } from 'vitest'
+import { runProgram } from '../libraries/run-program.ts'
+import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const migration = `create table accounts (id int primary key, balance int);
   insert into accounts select id, 0 from generate_series(1, 4) id`

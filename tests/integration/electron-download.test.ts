@@ -1,4 +1,5 @@
 /** Tests the first `npm start` against a local mirror that serves a small fake Electron. */
+
 import { execFileSync, spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -9,6 +10,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { dependencies } from '../../package.json' with { type: 'json' }
+import { requiresLinux } from '../support/prerequisites.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
@@ -73,7 +75,7 @@ test('an installed npm package has the fallback for unpacking', () => {
   expect(dependencies).toHaveProperty('yauzl')
 })
 
-describe.runIf(process.platform === 'linux')('the first start', () => {
+describe.runIf(requiresLinux())('the first start', () => {
   beforeEach(() => {
     folder = createTestFolder('orrery-download-')
     for (const name of ['main/orrery.mjs', 'main/launcher'])

@@ -1,12 +1,10 @@
 /** Tests the checklist of an exercise and the report that is derived from a real verdict. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { createExerciseReport } from '../../app/simulation/judging/exercise/exercise-report.ts'
 import { getExerciseTask } from '../../app/simulation/judging/exercise/exercise-task.ts'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 async function report(body: string, fields = '') {
   const lab = createPaymentLab(fields)

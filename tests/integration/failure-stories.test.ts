@@ -1,6 +1,6 @@
 /** Tests the stories of real failures in labs that differ widely. */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { chooseView } from '../../app/analysis/story/choose-view.ts'
 import { formatStory } from '../../app/analysis/story/format-story.ts'
 import { listStoryGaps } from '../../app/analysis/story/list-story-gaps.ts'
@@ -11,12 +11,9 @@ import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createPaymentLab } from '../fixtures/payment-lab.ts'
 import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { runWithTrace } from '../support/traced-run.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const format = (story: Story) => formatStory(story).join('\n')
 

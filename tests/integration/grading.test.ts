@@ -1,18 +1,19 @@
 /** Tests grading, from the submitted files to the run that fails. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
-import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = readOutboxLab()
 const exercise = 'publish-holds'
-const supervisor = createRealSupervisor()
 
 /** Returns the reference solution with `statement` inserted before `anchor`. */
 const insertBefore = (anchor: string, statement: string) =>
@@ -26,8 +27,6 @@ const insertHeldEvent = (client: string) => `if (order.quantity >= 3)
  * two.
  */
 const code = insertBefore('  return { accepted', insertHeldEvent('db'))
-
-afterAll(() => supervisor.close())
 
 const grade = async (more: Partial<ExerciseSubmission> = {}) =>
   (await supervisor.grade({ lab, exercise, code, ...more }).done).verdict

@@ -1,11 +1,9 @@
 /** Tests that ordinary code for a hot standby works on a read replica, or else is refused. */
-import { afterAll, expect, test } from 'vitest'
-import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { runProgram } from '../libraries/run-program.ts'
+import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const migration = `create table posts (id serial primary key);
   create materialized view totals as select count(*)::int as n from posts`

@@ -1,16 +1,15 @@
 /** Runs every shipped incident, and tests the moment on which Trace and Data open. */
+
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findSymptomRow } from '../../app/analysis/story/find-symptom-row.ts'
 import { resolveStartingCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runWithTrace } from '../support/traced-run.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** The lab, the incident, the event that shows its symptom, and the second in which it occurs. */
 const symptoms: readonly [string, string, string, number][] = [

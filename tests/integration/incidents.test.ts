@@ -1,15 +1,13 @@
 /** Tests incidents, and the exercises that have their own system. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { createReplay, labHasChanged } from '../../app/analysis/replay/replay-format.ts'
 import { verifyLab } from '../../app/content/verify/verify-lab.ts'
 import { resolveVariantFiles, validateLabFolder } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
 import { createFixtureLab, createService } from '../fixtures/verify-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const folder = 'exercises/wrong-price'
 const plainLab: LabFiles = {

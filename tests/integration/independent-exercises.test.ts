@@ -1,13 +1,12 @@
 /** Tests exercises that declare `editable`: their files, default trials, and commands. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
-import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { runOrreryCliIn } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const lab = createPaymentLab()
 const exercise = 'charge'

@@ -1,7 +1,8 @@
 /** Edits and inputs of the learner get true verdicts. */
+
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { splitFaultList } from '../../app/model/protocol/input-settings.ts'
 import {
   isCheckViolated,
@@ -12,12 +13,11 @@ import type { FaultListEntry, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { record } from '../stepping/record.ts'
 import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const lab = readLabFiles(labsFolder, 'transactional-outbox')
 const base = { lab, variant: 'pattern', scenario: 'crash-between', seed: 1, knobs: {} }

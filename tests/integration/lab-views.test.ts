@@ -1,14 +1,12 @@
 /** Tests the evaluation of the views that labs declare. */
+
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const run = (spec: RunSpec) => supervisor.run(spec, () => {}).done
 

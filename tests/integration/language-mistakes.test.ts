@@ -1,11 +1,9 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { writeStartingCode } from '../../workers/cli/write-starting-code.ts'
-import { closeLabSessions, withLabSession } from '../labs/verification/lab-session.ts'
+import { withLabSession } from '../labs/verification/lab-session.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-
-afterAll(closeLabSessions)
 
 test.each([
   [

@@ -1,10 +1,8 @@
 /** Runs the linearizability check from the manual in a lab. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
-import { readRepositoryFile } from '../support/source-files.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { readRepositoryFile } from '../support/source-files.ts'
 
 const example = /## Linearizability[^`]*`[^`]*`[^`]*```ts\n([\s\S]*?)```/.exec(
   readRepositoryFile('docs/author/checks.md'),

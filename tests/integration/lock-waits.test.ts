@@ -1,5 +1,6 @@
 /** Tests that a statement that waits names the lock and its holder, wherever a run is shown. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { writeOtlpTrace } from '../../app/analysis/formats/otlp-trace.ts'
 import { formatStory } from '../../app/analysis/story/format-story.ts'
 import { tellStory } from '../../app/analysis/story/tell-story.ts'
@@ -10,11 +11,8 @@ import { findLongestBlock, listBlockRows } from '../../app/model/trace/lock-wait
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { describeEvent } from '../../app/model/trace/text/describe-event.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runWithTrace } from '../support/traced-run.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const update = `await tx.query('update accounts set balance = balance + 1 where id = 1')`
 

@@ -1,10 +1,8 @@
 /** Verifies that checks can read every load request even if the trace is truncated. */
-import { afterAll, expect, test } from 'vitest'
-import type { RunLimits } from '../../app/model/protocol/run-limits.ts'
-import { createRealSupervisor } from '../support/build.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import type { RunLimits } from '../../app/model/protocol/run-limits.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const files = {
   'lab.ts': `import { lab, poisson, scenario } from 'orrery'

@@ -1,5 +1,6 @@
 /** A check that asks in vain for data that the unedited run had gives no verdict. */
-import { afterAll, expect, test, vi } from 'vitest'
+
+import { expect, test, vi } from 'vitest'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import {
   isCheckViolated,
@@ -8,12 +9,10 @@ import {
 } from '../../app/model/protocol/run-types.ts'
 import { runParallelSweep } from '../../app/simulation/supervisor/parallel-sweep.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 type Edit = [from: string | RegExp, to: string]
 

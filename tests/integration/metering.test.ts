@@ -1,14 +1,12 @@
 /** Tests the costs and limits of metered services and of a broker with limited capacity. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { MeterSpec } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const sdk = `import { call, consume, db, enqueue, every, handle, log, platform, publish, serve, sleep, state } from 'orrery'\n`
 

@@ -1,9 +1,7 @@
 /** The migrations that precede a run depend neither on earlier runs nor on how services start. */
-import { afterAll, expect, test } from 'vitest'
-import { createRealSupervisor } from '../support/build.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 /** The setting applies only to connections that begin after the migration. */
 const createService = (before: string, memory: string) => `import { call, db, handle } from 'orrery'

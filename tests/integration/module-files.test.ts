@@ -1,16 +1,15 @@
 /** Runs code with modules through grading and the command line. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { Edit } from '../../app/model/sdk/orrery.d.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const exercises = `import { always, exercise } from 'orrery'
 export default [exercise({

@@ -8,6 +8,7 @@ import {
   installPostgres,
 } from '../../workers/postgres/server/managed-installation.ts'
 import { writeMockPackageManager } from '../fixtures/package-manager.ts'
+import { requiresLinux, requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
 let folder = ''
@@ -16,9 +17,7 @@ beforeEach(() => {
   chmodSync(folder, 0o755)
 })
 
-const isWindows = process.platform === 'win32'
-
-describe.skipIf(isWindows)('installPostgres', () => {
+describe.runIf(requiresPosix())('installPostgres', () => {
   const getMachine = () => ({
     postgres: '',
     folders: [folder],
@@ -51,7 +50,7 @@ describe.skipIf(isWindows)('installPostgres', () => {
     })
   })
 
-  test.runIf(process.platform === 'linux')(
+  test.runIf(requiresLinux())(
     'uses Homebrew on macOS, and finds a server that was installed for the system',
     async () => {
       const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')

@@ -1,11 +1,9 @@
 /** A lab that a teacher hands out without its solution gives the teacher's verdicts, or none. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { formatPatch } from '../../app/simulation/judging/exercise/format-patch.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const createService = (body: string): string =>
   `import { handle } from 'orrery'\nhandle('go', (n) => { ${body} })\n`

@@ -1,6 +1,6 @@
 /** The search finds races that no seed produces, and it accepts the code that prevents them. */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { toStoryWitness } from '../../app/analysis/story/story-input.ts'
 import { tellStory } from '../../app/analysis/story/tell-story.ts'
 import { createCachedLessonRunner } from '../../app/content/lesson/run-cache.ts'
@@ -20,10 +20,7 @@ import {
   type TicketOptions,
   ticketExerciseFiles,
 } from '../fixtures/ticket-lab.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 async function sweep(base: RunSpec) {
   const { result } = await sweepAndShrink(

@@ -1,7 +1,8 @@
 /** After a rename, a verdict is true, or it is withheld with both names. */
+
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import {
   isCheckViolated,
@@ -9,13 +10,12 @@ import {
   type RunResult,
 } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 type Edit = [from: string | RegExp, to: string]
 

@@ -1,10 +1,12 @@
 /** Tests saving and replaying runs on the command line. */
+
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { requires } from '../support/prerequisites.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const folder = createSuiteFolder('orrery-replay-')
@@ -57,7 +59,7 @@ test('replay and compare need approval only for a file with unknown code', async
 /** util-linux's `script` gives a command a pseudo-terminal. */
 const hasScript = String(spawnSync('script', ['--version']).stdout).includes('util-linux')
 
-test.runIf(hasScript)(
+test.runIf(requires(hasScript, 'util-linux'))(
   'asks in a terminal, and runs the code only after a yes',
   async () => {
     const file = await saveRun('asked.orrery', 'retry')

@@ -1,11 +1,9 @@
 /** Tests that a read replica behaves the same whether it queues inserts or writes each at once. */
-import { afterAll, expect, test } from 'vitest'
-import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-import { createDatabaseSpec } from '../support/database-lab.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { runProgram } from '../libraries/run-program.ts'
+import { createDatabaseSpec } from '../support/database-lab.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const migration = `create table t (id serial primary key, k int, v text); create index on t (k);
   create table events (name text)`

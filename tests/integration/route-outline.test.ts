@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { findOriginOfEvent } from '../../app/analysis/stepping/choose-step.ts'
 import { describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
@@ -10,10 +10,7 @@ import { buildRouteOutline, findNextEntryStep } from '../../renderer/panes/trace
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
 import { record } from '../stepping/record.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const sink = `import { handle, subscribe } from 'orrery'
 let calls = 0

@@ -1,12 +1,10 @@
 /** The examples of loads and checks in the SDK reference work in a new lab. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { blankLabFiles } from '../../app/model/lab/lab-templates.ts'
 import { buildSdkReference } from '../../scripts/build/sdk-reference.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const reference = buildSdkReference(repositoryRoot)
 const loads = ['constant', 'poisson', 'burst', 'ramp', 'closedLoop']

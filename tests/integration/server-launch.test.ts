@@ -1,4 +1,5 @@
 /** The private PostgreSQL server starts whatever state its cached template is in. */
+
 import {
   chmodSync,
   mkdtempSync,
@@ -18,10 +19,11 @@ import {
   postgresSuperuserName,
 } from '../../workers/postgres/server/launch.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { requires, requiresLinux } from '../support/prerequisites.ts'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 
-describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
+describe.runIf(requires(installedPostgresBinaries, 'a PostgreSQL server'))('server launch', () => {
   let temporary = ''
   let cache = ''
   const template = (...parts: string[]) => path.join(cache, readdirSync(cache)[0]!, ...parts)
@@ -119,19 +121,16 @@ describe.skipIf(installedPostgresBinaries === null)('server launch', () => {
     expect(new Set(lines)).toEqual(new Set(['initdb C', 'postgres C']))
   })
 
-  test.runIf(process.platform === 'linux')(
-    'the path of the installation need not be UTF-8',
-    async () => {
-      const options = wrapPrograms(`if [ $name = initdb ]; then
+  test.runIf(requiresLinux())('the path of the installation need not be UTF-8', async () => {
+    const options = wrapPrograms(`if [ $name = initdb ]; then
       link="$folder/$(printf 'Ren\\351')"
       ln -s "$("$real" --show -D unused 2>&1 | sed -n s/^share_path=//p)" "$link"
       trap 'rm "$link"' EXIT
       "$real" -L "$link" "$@"; exit
     fi`)
-      const sql = "select concat(oid, ' ', pg_encoding_to_char(encoding)) from pg_database"
-      expect(await query(sql, options)).toBe('5 UTF8')
-    },
-  )
+    const sql = "select concat(oid, ' ', pg_encoding_to_char(encoding)) from pg_database"
+    expect(await query(sql, options)).toBe('5 UTF8')
+  })
 
   test('a failure of initdb states only its cause', async () => {
     await expect(query('', wrapPrograms('echo "The disk is full." >&2; exit 1'))).rejects.toThrow(

@@ -1,4 +1,5 @@
 /** The watchdog of the private PostgreSQL server stops it at any point of its startup. */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync } from 'node:fs'
@@ -6,6 +7,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { watchdogScript } from '../../workers/postgres/server/watchdog.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 
 /** Ignores the first SIGQUIT, as PostgreSQL does before it has installed its handler. */
 const slowServer = `
@@ -18,7 +20,7 @@ const slowServer = `
   console.log('starting')
   setTimeout(() => console.log('abandoned'), 30_000)`
 
-describe.skipIf(process.platform === 'win32')('the server watchdog', () => {
+describe.runIf(requiresPosix())('the server watchdog', () => {
   test('stops a server that misses the first signal', { timeout: 60_000 }, async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'orrery-watchdog-'))
     const args = ['-c', watchdogScript, 'orrery', folder, process.execPath, '-e', slowServer]

@@ -3,19 +3,16 @@
  * history, and no query may change the run.
  */
 
-import { afterAll, describe, expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/model/protocol/sql-query.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { isThoroughTestRun, labsFolder } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** Executes a run and returns its report and a function that queries it. */
 async function finishRun(spec: Omit<RunSpec, 'knobs' | 'history'>, knobs: RunSpec['knobs'] = {}) {

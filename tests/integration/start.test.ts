@@ -1,12 +1,13 @@
 /** Tests how `npm start` chooses between a window and the browser, using a fake Electron. */
+
 import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
-const isPosix = process.platform !== 'win32'
 let folder: string
 const started: ChildProcess[] = []
 
@@ -66,7 +67,7 @@ function start(args: readonly string[] = [], extraEnv: NodeJS.ProcessEnv = {}): 
   }
 }
 
-test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () => {
+test.runIf(requiresPosix())('forwards a duplicated Ctrl-C to the window once', async () => {
   installElectron()
   write('node_modules/electron/path.txt', 'electron')
   write(
@@ -85,7 +86,7 @@ test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () 
   expect(await ended).toEqual({ code: 11, output: 'window --data here\n' })
 })
 
-test.runIf(isPosix)('does not pass ELECTRON_RUN_AS_NODE to the window', async () => {
+test.runIf(requiresPosix())('does not pass ELECTRON_RUN_AS_NODE to the window', async () => {
   installElectron()
   write('node_modules/electron/path.txt', 'electron')
   const source = "console.log('ELECTRON_RUN_AS_NODE' in process.env)"
@@ -94,7 +95,7 @@ test.runIf(isPosix)('does not pass ELECTRON_RUN_AS_NODE to the window', async ()
   expect(await ended).toEqual({ code: 0, output: 'false\n' })
 })
 
-test.runIf(isPosix).each([
+test.runIf(requiresPosix()).each([
   ['', /code 3.*npm ci/s],
   ['The SUID sandbox helper binary was found', /chmod 4755 '.*own\/chrome-sandbox'/],
   ['Running as root without --no-sandbox is not supported.', /ordinary user/],
@@ -139,30 +140,33 @@ test('opens the app for a replay file', async () => {
   expect((await start(['--web', 'a.orrery']).ended).output).toBe('in the browser --web a.orrery\n')
 })
 
-test.runIf(isPosix)('records the first runs while the app is open, and stops with it', async () => {
-  const log = write('builds.txt', '')
-  write(
-    'scripts/build.mjs',
-    `import { appendFileSync } from 'node:fs'
+test.runIf(requiresPosix())(
+  'records the first runs while the app is open, and stops with it',
+  async () => {
+    const log = write('builds.txt', '')
+    write(
+      'scripts/build.mjs',
+      `import { appendFileSync } from 'node:fs'
     const note = (text) => appendFileSync(${JSON.stringify(log)}, text + ' ')
     const target = process.argv.at(-1)
     process.on('SIGTERM', () => { note('stopped'); process.exit() })
     if (target === 'all') console.error('Building the runs …')
     setTimeout(() => note(target), 300)
     if (target === 'all') setTimeout(() => {}, 60_000)`,
-  )
-  write(
-    'out/main/node.js',
-    `setInterval(() => require('fs').readFileSync(${JSON.stringify(log)}).includes('all') && process.exit(), 20)`,
-  )
-  const shortenDelay = write(
-    'shorten-delay.cjs',
-    'const set = setTimeout; setTimeout = (task, ms) => set(task, ms === 10_000 ? 0 : ms)',
-  )
-  const env = { ORRERY_COLD: '', NODE_OPTIONS: `--require "${shortenDelay}"` }
-  expect(await start(['--web'], env).ended).toEqual({
-    code: 0,
-    output: expect.stringMatching(/^Recording .*\n$/),
-  })
-  await expect.poll(() => readFileSync(log, 'utf8'), { timeout: 30_000 }).toBe('app all stopped ')
-})
+    )
+    write(
+      'out/main/node.js',
+      `setInterval(() => require('fs').readFileSync(${JSON.stringify(log)}).includes('all') && process.exit(), 20)`,
+    )
+    const shortenDelay = write(
+      'shorten-delay.cjs',
+      'const set = setTimeout; setTimeout = (task, ms) => set(task, ms === 10_000 ? 0 : ms)',
+    )
+    const env = { ORRERY_COLD: '', NODE_OPTIONS: `--require "${shortenDelay}"` }
+    expect(await start(['--web'], env).ended).toEqual({
+      code: 0,
+      output: expect.stringMatching(/^Recording .*\n$/),
+    })
+    await expect.poll(() => readFileSync(log, 'utf8'), { timeout: 30_000 }).toBe('app all stopped ')
+  },
+)

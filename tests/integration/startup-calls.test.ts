@@ -1,10 +1,8 @@
 /** Top-level calls between services that are starting, and faults on databases, in real runs. */
-import { afterAll, expect, test } from 'vitest'
-import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { createRealSupervisor } from '../support/build.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import type { Fault } from '../../app/model/sdk/orrery.d.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const imports = "import { call, db, handle, platform, sleep } from 'orrery'\n"
 const store = `await db.migrate('create table items (n integer); insert into items values (7)')

@@ -1,10 +1,10 @@
 /** Sweeps common bugs and their fixes. Each bug occurs on PostgreSQL, and each fix prevents it. */
 
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 interface Options {
   readonly schema?: string
@@ -60,9 +60,6 @@ const trigger = `create function skip() returns trigger language plpgsql as $$ b
   create trigger once before insert on tags for each row execute function skip()`
 const unique = { schema: 'create unique index on tags (id)' }
 const late = { gapMs: 2500 }
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 describe('race tests', () => {
   test.each<[string, string[], string, Options?]>([

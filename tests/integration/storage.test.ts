@@ -1,13 +1,11 @@
 /** Tests database failures and per-instance disks with real lab processes. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LabFiles, RunDoneReport, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { TableHistory } from '../../app/model/trace/indexes/table-history.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** The `store` service inserts one row every 10 ms and logs each failed insert. */
 const lab = (service: string, more = ''): LabFiles => ({

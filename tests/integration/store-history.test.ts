@@ -1,5 +1,6 @@
 /** Data agrees with what the broker and the cache tell their own clients. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { findMessageSendRow } from '../../app/model/trace/message-endpoints.ts'
@@ -12,11 +13,8 @@ import {
   readQueue,
 } from '../../renderer/panes/instruments/data/read-stores.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runWithTrace } from '../support/traced-run.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** Runs `body` once. Each of its calls of `mark` yields a moment and the value that it passed. */
 async function record(

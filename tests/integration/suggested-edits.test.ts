@@ -1,13 +1,11 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findCorrespondingRow } from '../../app/analysis/compare/corresponding-row.ts'
 import { resolveEventLink } from '../../app/content/lesson/resolve-event-link.ts'
 import {
   listSuggestedRuns,
   verifySuggestedEdits,
 } from '../../app/content/lesson/suggested-edits.ts'
-import { closeLabSessions, withLabSession } from '../labs/verification/lab-session.ts'
-
-afterAll(closeLabSessions)
+import { withLabSession } from '../labs/verification/lab-session.ts'
 
 const at = 'at="@steady-traffic/pattern/end"'
 const hit = 'Try it.\n- return cached.quote'

@@ -1,14 +1,12 @@
 /** An answer is judged on every requirement on which the reference solution is judged. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { createExerciseReport } from '../../app/simulation/judging/exercise/exercise-report.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 test('the verdict names a precondition that only the reference solution meets', async () => {
   const start = "import { handle, log } from 'orrery'\nhandle('go', (n) => n)"

@@ -1,11 +1,9 @@
 /** Tests the parts of `orrery verify` that grade solutions and mutants. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { type VerificationOptions, verifyLab } from '../../app/content/verify/verify-lab.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const protocols = {
   rpc: {

@@ -67,7 +67,7 @@ test.for(['kafka-streams', 'kafka-connect'])('the example %s is not a lab', asyn
   expect(existsSync(path.join(folder, 'tsconfig.json'))).toBe(false)
 })
 
-describe.skipIf(!hasJava)('the README', { tags: ['slow'], timeout: 600_000 }, () => {
+describe.runIf(hasJava)('the README', { tags: ['slow'], timeout: 600_000 }, () => {
   test('of Kafka Streams counts in windows, and a kill loses no spike', async () => {
     const { folder, commands, outputs } = await createExample('kafka-streams')
     const [start, sendBurst, killAndRestart] = commands

@@ -1,9 +1,11 @@
 /** Other clients than kafkajs use a live lab, and observe the same as on Apache Kafka. */
+
 import { exec, execFile } from 'node:child_process'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, expect, test } from 'vitest'
 import { serveLab } from '../live/serve-lab.ts'
+import { requires } from '../support/prerequisites.ts'
 import { buildProject, hasToolchain } from '../support/toolchains.ts'
 import { hasKafka, PrivateKafka } from './private-kafka.ts'
 
@@ -76,7 +78,7 @@ describe.for(['python', 'java'] as const)(
       return JSON.parse((await promisify(exec)(line, { cwd, timeout: 120_000 })).stdout)
     }
 
-    test.skipIf(!isInstalled)('uses a live lab, whose run replays', async () => {
+    test.runIf(isInstalled)('uses a live lab, whose run replays', async () => {
       const lab = await serveLab('stream-windows')
       expect(await observe(lab.kafka)).toEqual(expected)
       expect(await observe(lab.kafka, 'missing')).toEqual(refusals)
@@ -87,10 +89,13 @@ describe.for(['python', 'java'] as const)(
       await lab.stop()
     })
 
-    test.skipIf(!isInstalled || !hasKafka)('observes the same on Apache Kafka', async () => {
-      kafka ??= PrivateKafka.start({ 'group.initial.rebalance.delay.ms': 20 })
-      expect(await observe((await kafka).loginUrl)).toEqual(expected)
-    })
+    test.runIf(isInstalled && requires(hasKafka, 'Apache Kafka'))(
+      'observes the same on Apache Kafka',
+      async () => {
+        kafka ??= PrivateKafka.start({ 'group.initial.rebalance.delay.ms': 20 })
+        expect(await observe((await kafka).loginUrl)).toEqual(expected)
+      },
+    )
   },
 )
 

@@ -1,9 +1,11 @@
 /** A Kafka client with default settings replaces a service of partitioned-log. */
+
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
-import { canRunPrograms, runProgram } from '../live/run-program.ts'
+import { runProgram } from '../live/run-program.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
 const run = ['run', 'partitioned-log', '--scenario', 'pause', '--no-scenario-faults']
@@ -14,7 +16,7 @@ const crashAt = (target: string, side: string, point: string): string[] => [
   JSON.stringify({ kind: 'crash', target, when: { side, point, nth: 1 }, restartAfterMs: 300 }),
 ]
 
-describe.skipIf(!canRunPrograms)('run --service', { tags: ['slow'], timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('run --service', { tags: ['slow'], timeout: 240_000 }, () => {
   const crashBeforeCommit = ['--set', 'readers=1', ...crashAt('ledger', 'before', 'commitOffset')]
 
   test('a consumer continues after a crash, and its run replays', async (context) => {
@@ -41,7 +43,7 @@ describe.skipIf(!canRunPrograms)('run --service', { tags: ['slow'], timeout: 240
   })
 })
 
-describe.skipIf(!canRunPrograms)('sweep --service', { tags: ['slow'], timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('sweep --service', { tags: ['slow'], timeout: 240_000 }, () => {
   test.for([
     ['bank', 'publish:movements'],
     ['ledger', 'commitOffset:movements'],

@@ -17,9 +17,6 @@ const libraries = process.env.ORRERY_KAFKA && path.join(process.env.ORRERY_KAFKA
 export const hasKafka: boolean =
   !!libraries && existsSync(libraries) && spawnSync('java', ['-version']).status === 0
 
-export const kafkaAdvice =
-  'Install Java and Maven, run .ci/install-kafka DIR, and set ORRERY_KAFKA to DIR.'
-
 /** These options save memory and CPU time in a process that runs for a short time. */
 const javaOptions = [
   '-Xmx256m',

@@ -1,9 +1,11 @@
 /** Compares the in-process broker and its listener in a live lab with Apache Kafka. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { useAmqpLabs } from '../amqp/amqp-lab.ts'
 import { serveLab } from '../live/serve-lab.ts'
-import { hasKafka, kafkaAdvice, PrivateKafka } from './private-kafka.ts'
+import { requires } from '../support/prerequisites.ts'
+import { hasKafka, PrivateKafka } from './private-kafka.ts'
 import { Client, getOutcome } from './programs/client.ts'
 import { crashProgramName, programNames, runProgram } from './programs/run-program.ts'
 
@@ -14,9 +16,7 @@ const code = Object.fromEntries(
 
 const undisturbedNames = programNames.filter((name) => name !== crashProgramName)
 
-if (!hasKafka) process.stderr.write(`The comparison with Kafka is skipped. ${kafkaAdvice}\n`)
-
-describe.skipIf(!hasKafka)('Apache Kafka', { timeout: 180_000 }, () => {
+describe.runIf(requires(hasKafka, 'Apache Kafka'))('Apache Kafka', { timeout: 180_000 }, () => {
   const run = useAmqpLabs()
   let kafka: PrivateKafka
   const results = new Map<string, Promise<string>>()

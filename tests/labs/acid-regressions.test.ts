@@ -1,9 +1,9 @@
 /** Tests behavior of the `acid-transactions` reference code that no scenario of the lab reaches. */
+
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+import { describe, expect, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const { files } = readLabFiles(path.join(repositoryRoot, 'patterns'), 'acid-transactions')
@@ -55,12 +55,6 @@ handle('test', async () => {
   ${steps}
 })
 `
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 async function runSteps(service: string, steps: string) {
   const file = `services/${service}.ts`

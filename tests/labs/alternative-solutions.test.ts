@@ -2,21 +2,15 @@
  * Verifies that checks accept other implementations of a pattern. For example, a call that loses a
  * race against a timer has timed out even though no signal aborts it.
  */
+
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { Edit } from '../../app/model/sdk/orrery.d.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
-afterAll(() => supervisor.close())
 
 const racedCharge: readonly Edit[] = [
   {

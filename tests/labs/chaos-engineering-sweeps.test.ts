@@ -1,14 +1,13 @@
 /** Verifies what the chaos engineering lesson states about sweeps and shrinking. */
 
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { runParallelSweep } from '../../app/simulation/supervisor/parallel-sweep.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'chaos-engineering')
@@ -25,12 +24,6 @@ const lessonSweep: SweepSpec = {
   bound: 6,
   max: 100,
 }
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
-afterAll(() => supervisor.close())
 
 /** Runs the scenario with only the given faults, and returns the IDs of the failed checks. */
 async function listFailedChecks(overrides: Partial<RunSpec>) {

@@ -1,10 +1,11 @@
 /** Replaces the atomic claim of some reference solutions with a check that precedes the insert. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { Exercise } from '../../app/model/sdk/orrery.d.ts'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { resolveExerciseEdits } from '../../app/simulation/judging/exercise/exercise-folder.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 /** The path consists of the lab, the exercise, its variant, and the file. */
@@ -60,9 +61,6 @@ const mistakes: readonly Mistake[] = [
     ['inserted.rowCount === 0', 'seen.rowCount > 0'],
   ],
 ]
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 for (const [name, path, ...edits] of mistakes) {
   const [labId, id, variant, file] = path.split('/') as [string, string, string, string]

@@ -1,13 +1,12 @@
 /** Tests that a scenario needs the fencing of reads, and not only that of writes. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 
 const lab = readLabFiles(labsFolder, 'clocks-and-ids')
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 test.each([200, 300, 500])(
   'a read that does not record its token loses a member with a lease of %i ms',

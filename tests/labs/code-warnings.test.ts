@@ -1,5 +1,5 @@
 /** Verifies that the editor does not warn about the code that learners take as a model. */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { getBuildingBlocks } from '../../app/design/challenge/challenge-library.ts'
 import { getReferenceDesign } from '../../app/design/whiteboard/kit-library.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
@@ -9,9 +9,7 @@ import { readChallenges } from '../../workers/read-challenges.ts'
 import { createWarningFinder } from '../editor/warning-finder.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
-import { closeLabSessions, type LabSession, withLabSession } from './verification/lab-session.ts'
-
-afterAll(closeLabSessions)
+import { type LabSession, withLabSession } from './verification/lab-session.ts'
 
 type NamedCode = readonly [folder: string, code: LabFileMap]
 

@@ -1,22 +1,15 @@
 /** A sweep finds and shrinks a violation in each faulty variant of the consensus lab. */
 
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'consensus')
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 1)
-})
-afterAll(() => supervisor.close())
 
 async function listFailedChecks(spec: RunSpec) {
   const { result } = await supervisor.run(spec).done

@@ -2,20 +2,19 @@
  * Learners copy the labs' code into production. These tests send it the requests and the faults
  * that occur there but in none of the labs' scenarios.
  */
+
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Code } from '@connectrpc/connect'
 import { codeToHttpStatus, codeToString } from '@connectrpc/connect/protocol-connect'
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { Fault, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { listLogLines, runWithTrace } from '../support/traced-run.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 interface Experiment {
   endMs?: number

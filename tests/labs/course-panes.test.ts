@@ -1,5 +1,5 @@
 /** Makes an author's mistakes in the `panes` block of a course note. */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { listSqlBlocks } from '../../app/content/course/list-sql-blocks.ts'
 import { parseChapter } from '../../app/content/course/parse-chapter.ts'
 import { parseMarkdownBlocks } from '../../app/content/lesson/parse-markdown-blocks.ts'
@@ -9,7 +9,7 @@ import { readLabCharts } from '../../workers/read-lab-charts.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createNoteVerifier, verifyNoteSql } from '../../workers/verify-course-notes.ts'
 import { labsFolder } from '../support/test-scope.ts'
-import { closeLabSessions, withLabSession } from './verification/lab-session.ts'
+import { withLabSession } from './verification/lab-session.ts'
 
 const text = `## Breakers
 
@@ -55,8 +55,6 @@ const mistakes = [
   ['result:', `${gap}from="no such line"\nresult:`, 'In "write": No line of'],
   ['result:', `${gap}from="export class CircuitBreaker"\nresult:`, 'Select at most 12'],
 ] as const
-
-afterAll(closeLabSessions)
 
 test('accepts a correct note and names each mistake', { timeout: 120_000 }, async () => {
   const lab = readLabFiles(labsFolder, 'circuit-breaker')

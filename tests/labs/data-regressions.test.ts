@@ -1,17 +1,11 @@
 /** Tests behavior of the data labs' reference code that no scenario of those labs reaches. */
-import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
-import { repositoryRoot } from '../support/source-files.ts'
 
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
+import path from 'node:path'
+import { describe, expect, test } from 'vitest'
+import type { Fault } from '../../app/model/sdk/orrery.d.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { repositoryRoot } from '../support/source-files.ts'
 
 interface StepOptions {
   variant?: string

@@ -1,12 +1,10 @@
 /** Tests that checks and figures tell the truth about honest mistakes and harmless rewrites. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function runEdited(
   id: string,

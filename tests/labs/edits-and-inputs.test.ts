@@ -1,5 +1,6 @@
 /** In every lab, verdicts survive harmless edits, and a recorded request can be sent again. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { findFirstDivergence } from '../../app/analysis/compare/divergence.ts'
 import { listExampleInputs } from '../../app/analysis/inputs/recorded-inputs.ts'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
@@ -11,14 +12,12 @@ import {
 } from '../../app/analysis/replay/replay-format.ts'
 import { isCheckViolated, type RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 import { runWithTrace } from '../support/traced-run.ts'
 import { openLabSession } from './verification/lab-session.ts'
 
 const timeout = 600_000
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 // A replay needs a valid lab ID, which the template gets only when it is copied.
 const labs = selectedLabIds.map((id) => ({

@@ -3,7 +3,7 @@
  * opposite of the task, or it is the simplest code that omits one of its conditions.
  */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findNoteRun } from '../../app/content/course/find-lesson-block.ts'
 import { locatePanes } from '../../app/content/course/verify-panes.ts'
 import { resolveRunReference } from '../../app/content/lesson/resolve-run-reference.ts'
@@ -18,7 +18,7 @@ import { cloudPatternAnswers } from './experiment-answers/cloud-patterns.ts'
 import { largeScaleAnswers } from './experiment-answers/large-scale-systems.ts'
 import { microservicesAnswers } from './experiment-answers/microservices-patterns.ts'
 import { shorterCourseAnswers } from './experiment-answers/shorter-courses.ts'
-import { closeLabSessions, withLabSession } from './verification/lab-session.ts'
+import { withLabSession } from './verification/lab-session.ts'
 
 const experimentAnswers = {
   ...cloudPatternAnswers,
@@ -31,8 +31,6 @@ const experimentAnswers = {
 const experiments = readCourseChapters(labsFolder)
   .flatMap(({ id, notes }) => notes.map((note) => ({ address: `${id}/${note.id}`, note })))
   .filter(({ note }) => /^(write:|-) /m.test(note.panes ?? ''))
-
-afterAll(closeLabSessions)
 
 test('every experiment has a wrong answer', () => {
   const covered = Object.entries(experimentAnswers)

@@ -1,11 +1,11 @@
 /** Repeats faults that the sample in the ordinary verification can miss. */
+
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 type Case = readonly [lab: string, name: string, scenario: string, seed: number, fault: Fault]
@@ -33,12 +33,6 @@ const cases: readonly Case[] = [
     { kind: 'crash', target: 'store', when: { atMs: 255 }, restartAfterMs: 1012 },
   ],
 ]
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 test.each(cases)('%s tolerates %s', { timeout: 120_000 }, async (id, _, scenario, seed, fault) => {
   const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), id)

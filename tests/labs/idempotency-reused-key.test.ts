@@ -1,12 +1,10 @@
 /** Either of two simultaneous requests with one key and different amounts can claim that key. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const { id, files } = readLabFiles(labsFolder, 'idempotency')
 const file = 'services/account.ts'

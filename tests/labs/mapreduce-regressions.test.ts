@@ -1,10 +1,10 @@
 /** Covers long tasks, faulty programs, and reused job IDs, which no MapReduce scenario reaches. */
+
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 /** Reports what the client received and how each map attempt ended, as the witness of a check. */
@@ -42,12 +42,6 @@ export default lab({
     }),
   },
 })`
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 interface JobOptions {
   faults?: readonly Fault[]

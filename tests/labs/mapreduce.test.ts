@@ -2,13 +2,13 @@
  * Verifies that MapReduce on real threads produces the single-threaded result whichever process
  * crashes. Timing depends on the machine, so the speedup is not tested.
  */
+
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 /** Returns the shipped lab with enough time for a busy machine to finish the job. */
@@ -32,12 +32,6 @@ const plans: readonly (readonly [name: string, faults: readonly Fault[]])[] = [
     [crashAfter('master', 'query', 20), crashAfter('worker#3', 'work', 2)],
   ],
 ]
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor(0, 2)
-})
-afterAll(() => supervisor.close())
 
 test('produces the single-threaded result on threads under every fault plan', {
   timeout: 240_000,

@@ -1,19 +1,14 @@
 /** Tests that each protection of the shop prevents its own harm under the same faults. */
+
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import type { ArchitectureData, Fault } from '../../app/model/sdk/orrery.d.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'reference-shop')
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 test.each([
   // The unique index still prevents a second order.

@@ -2,7 +2,7 @@
  * Executes one golden run of every lab. A run is a pure function of its inputs, so every machine
  * must produce the recorded fingerprint.
  */
-import { afterAll, test } from 'vitest'
+import { test } from 'vitest'
 import { getSampleSeed } from '../../scripts/test/test-plan.mjs'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { describeFingerprintChanges, formatGoldenRunKey } from '../determinism/runs.ts'
@@ -10,12 +10,10 @@ import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { checkChartNames } from './verification/check-figures.ts'
 import { executeGoldenRuns } from './verification/golden-runs.ts'
 import { readLabRecords } from './verification/lab-records.mjs'
-import { closeLabSessions, withLabSession } from './verification/lab-session.ts'
+import { withLabSession } from './verification/lab-session.ts'
 
 const seed = getSampleSeed()
 const records = readLabRecords()
-
-afterAll(closeLabSessions)
 
 for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
   test(

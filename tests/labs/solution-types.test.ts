@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import {
   isModuleFile,
   type LabFileMap,
@@ -15,12 +15,10 @@ import type { Edit } from '../../app/model/sdk/orrery.d.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
-import { closeLabSessions, type LabSession, withLabSession } from './verification/lab-session.ts'
+import { type LabSession, withLabSession } from './verification/lab-session.ts'
 
 /** The files stay here after the test, because the compiler's errors refer to them. */
 const outputFolder = path.join(repositoryRoot, 'out', 'solutions')
-
-afterAll(closeLabSessions)
 
 /**
  * Writes the edited files to a folder and returns the paths to check. Unchanged services are

@@ -1,6 +1,6 @@
 /** Verifies the requirements for every lab that need no run. */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { findLessonCore } from '../../app/content/lesson/lesson-outline.ts'
 import { parseMarkdownBlocks } from '../../app/content/lesson/parse-markdown-blocks.ts'
 import { listSuggestedRuns } from '../../app/content/lesson/suggested-edits.ts'
@@ -15,9 +15,7 @@ import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/model/l
 import { isProtoFile } from '../../app/model/protobuf/generate-module.ts'
 import { listLabIds, readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
-import { closeLabSessions, glossary, withLabSession } from './verification/lab-session.ts'
-
-afterAll(closeLabSessions)
+import { glossary, withLabSession } from './verification/lab-session.ts'
 
 function parseLabNote(files: Readonly<Record<string, string>>): ParsedNote {
   const note = parseNote(files['note.md'] ?? '')

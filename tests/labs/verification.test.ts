@@ -1,11 +1,11 @@
 /** Tests the verification of the shipped labs on changed copies of one. */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { labsFolder } from '../support/test-scope.ts'
 import { compareParts } from './verification/changed-parts.ts'
 import { gradeAnswers } from './verification/grade-answers.ts'
-import { closeLabSessions, openLabSession, withLabSession } from './verification/lab-session.ts'
+import { openLabSession, withLabSession } from './verification/lab-session.ts'
 import { findLabProblems } from './verification/verify-lab.ts'
 
 type Change = readonly [file: string, find: string | RegExp, put: string]
@@ -20,8 +20,6 @@ function changeLab(...changes: readonly Change[]): LabFiles {
   }
   return { ...shipped, files }
 }
-
-afterAll(closeLabSessions)
 
 test.each<[...Change, string[] | 'all']>([
   ['services/shop.ts', /^/, '// A comment.\n', []],

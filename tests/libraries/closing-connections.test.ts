@@ -1,21 +1,20 @@
 /** Exits, shutdowns, and silent crashes have the results that they have in production. */
+
 import { execFileSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClient } from '@redis/client'
 import pg from 'pg'
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { RedisServer, redisInstallation } from '../components/redis-server.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runNodeProcesses, type ServiceSources } from '../http/node-processes.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { requires, requiresLinux } from '../support/prerequisites.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { withRealPostgres } from './real-postgres.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-const supervisor = createRealSupervisor(0, 1)
-afterAll(() => supervisor.close())
 
 const prelude = `import { serve as listen } from '@hono/node-server'
 import { db, handle, log, sleep } from 'orrery'
@@ -108,7 +107,7 @@ const stopOrigin: Fault = { kind: 'stop', target: 'origin', atMs: 1_000, drainMs
 
 describe.each(Object.entries(httpCases))('%s', (_, [services, expected]) => {
   test('in the simulation', () => expectLog(services, expected, { faults: [stopOrigin] }))
-  test.runIf(process.platform === 'linux')('on Node.js', async () => {
+  test.runIf(requiresLinux())('on Node.js', async () => {
     const logs = await runNodeProcesses(services, (text, kill) => {
       if (text === 'SIGTERM') kill('origin', text)
     })
@@ -161,7 +160,7 @@ describe.each([
     app: createApp("await sleep(1500); log(await (await open()).exists('lock'))"),
   }
   test('in the simulation', () => expectLog(services, [`${locks}`]))
-  test.runIf(redisInstallation)('with Redis', async () => {
+  test.runIf(requires(redisInstallation, 'a Redis server'))('with Redis', async () => {
     const server = new RedisServer()
     onTestFinished(() => server.remove())
     await server.start()
@@ -198,18 +197,20 @@ describe('end() of an idle pg client waits for the server', () => {
     return expectLog({ app: createApp(body) }, [seconds], { options: 'database: true', faults })
   })
 
-  test.runIf(installedPostgresBinaries && process.platform === 'linux')('in PostgreSQL', () =>
-    withRealPostgres(async (config) => {
-      const client = new pg.Client(config)
-      await client.connect()
-      const [{ pid }] = (await client.query('select pg_backend_pid() as pid')).rows
-      process.kill(pid, 'SIGSTOP')
-      const ended = client.end()
-      const outcome = await Promise.race([ended, sleep(200, 'still waiting')])
-      process.kill(pid, 'SIGCONT')
-      await ended
-      expect(outcome).toBe('still waiting')
-    }),
+  test.runIf(requiresLinux() && requires(installedPostgresBinaries, 'a PostgreSQL server'))(
+    'in PostgreSQL',
+    () =>
+      withRealPostgres(async (config) => {
+        const client = new pg.Client(config)
+        await client.connect()
+        const [{ pid }] = (await client.query('select pg_backend_pid() as pid')).rows
+        process.kill(pid, 'SIGSTOP')
+        const ended = client.end()
+        const outcome = await Promise.race([ended, sleep(200, 'still waiting')])
+        process.kill(pid, 'SIGCONT')
+        await ended
+        expect(outcome).toBe('still waiting')
+      }),
   )
 })
 

@@ -1,12 +1,10 @@
 /** Verifies that every advertised import loads, and that unsupported APIs fail with a reason. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
 import { bundledPackages, listPackageSpecifiers } from '../../app/model/sdk/libraries.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const specifiers = [
   ...bundledPackages.flatMap(listPackageSpecifiers),

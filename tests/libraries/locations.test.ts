@@ -1,15 +1,13 @@
 /** Verifies that errors, warnings, exports, and the stepper name the file and line of a module. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { writeTraceCsv } from '../../app/analysis/formats/run-csv.ts'
 import { packTrace, unpackTrace } from '../../app/analysis/replay/trace-codec.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { ExecutingLineIndex } from '../../app/model/trace/indexes/executing-lines.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** Puts `code` on line 3 of `lib/b.ts`, whose range follows that of `lib/a.ts`. */
 function run(code: string, host: 'simulation' | 'threads' = 'simulation') {

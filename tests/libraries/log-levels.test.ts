@@ -1,15 +1,13 @@
 /** Verifies that the level of a log line is recorded, and that the fingerprint omits it. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { findFirstDivergence } from '../../app/analysis/compare/divergence.ts'
 import { packTrace, unpackTrace } from '../../app/analysis/replay/trace-codec.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import { getLogLevel } from '../../app/model/trace/log-levels.ts'
 import { TraceReader } from '../../app/model/trace/reader.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 function run(code: string, host: 'simulation' | 'threads' = 'simulation') {
   const app = `import { handle, log } from 'orrery'\n${code}\nhandle('go', () => 1)`

@@ -1,16 +1,10 @@
 /** Verifies that services can import modules and libraries, and use enums and namespaces. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 const sdk = "import { handle, log, sleep } from 'orrery';"
 const run = (files: Record<string, string>, extra: Partial<RunSpec> = {}, services?: string) =>

@@ -1,8 +1,9 @@
 /** Runs each probe in the simulation and on Node.js, and compares the results. */
+
 import { createRequire } from 'node:module'
-import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { runEpochMs } from '../../app/model/protocol/run-epoch.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
@@ -10,9 +11,7 @@ const probesWithRealTimers = new Set(['node-async-hooks', 'node-timers-promises'
 /** Vitest would replace their `using` declarations with other code. */
 const probesWithNativeSyntax = new Set(['node-async-hooks', 'syntax'])
 
-const supervisor = createRealSupervisor()
 afterEach(() => vi.useRealTimers())
-afterAll(() => supervisor.close())
 
 /** Fake timers make the result independent of the machine's load. */
 async function runOnNode(name: string): Promise<unknown> {

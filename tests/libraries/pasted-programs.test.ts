@@ -1,18 +1,17 @@
 /** Runs code that was written for Node.js from a lab folder. */
+
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { formatEventKind } from '../../app/model/trace/text/describe-event.ts'
 import { readLabFolder } from '../../workers/cli/lab-folder/read-lab-folder.ts'
 import { formatProblemLine } from '../../workers/cli/output/run-report.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 import { pastedPrograms } from './pasted-programs.ts'
 import { runProgram } from './run-program.ts'
 
 const root = createSuiteFolder('orrery-pasted-')
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function run(
   files: Readonly<Record<string, string>>,

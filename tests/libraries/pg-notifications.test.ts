@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { requires } from '../support/prerequisites.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { withRealPostgres } from './real-postgres.ts'
 import { runProgram } from './run-program.ts'
 import { createDatabaseSpec, type DatabaseLabOptions } from './sql-probe-specs.ts'
 import { probe } from './sql-probes/pg-listen.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 function run(code: string, lab: DatabaseLabOptions = {}, overrides: Partial<RunSpec> = {}) {
   const files = {
@@ -27,32 +25,38 @@ function run(code: string, lab: DatabaseLabOptions = {}, overrides: Partial<RunS
   })
 }
 
-describe.skipIf(installedPostgresBinaries === null)('random statements', () => {
-  const steps = 200
-  let expected: string[][]
-  beforeAll(async () => {
-    expected = await withRealPostgres(async (config) => [
-      await probe(config, steps, false),
-      await probe(config, steps, true),
-    ])
-  }, 180_000)
+describe.runIf(requires(installedPostgresBinaries, 'a PostgreSQL server'))(
+  'random statements',
+  () => {
+    const steps = 200
+    let expected: string[][]
+    beforeAll(async () => {
+      expected = await withRealPostgres(async (config) => [
+        await probe(config, steps, false),
+        await probe(config, steps, true),
+      ])
+    }, 180_000)
 
-  test.for([false, true])(
-    'notify as in PostgreSQL (overlapping transactions: %s)',
-    { timeout: 180_000 },
-    async (overlaps, { skip }) => {
-      const isOlder = installedPostgresBinaries!.major < 19
-      skip(overlaps && isOlder, 'PostgreSQL 18 delivers a few more of these notifications than 19.')
-      const { result, texts } = await run(
-        `import { probe } from './lib/probe.ts'
+    test.for([false, true])(
+      'notify as in PostgreSQL (overlapping transactions: %s)',
+      { timeout: 180_000 },
+      async (overlaps, { skip }) => {
+        const isOlder = installedPostgresBinaries!.major < 19
+        skip(
+          overlaps && isOlder,
+          'PostgreSQL 18 delivers a few more of these notifications than 19.',
+        )
+        const { result, texts } = await run(
+          `import { probe } from './lib/probe.ts'
       for (const line of await probe({}, ${steps}, ${overlaps})) log(line)`,
-      )
-      expect(result).toMatchObject({ error: null, remarks: [] })
-      expect(texts.filter((text) => text.includes('isOwn')).length).toBeGreaterThan(50)
-      expect(texts).toEqual(expected[Number(overlaps)])
-    },
-  )
-})
+        )
+        expect(result).toMatchObject({ error: null, remarks: [] })
+        expect(texts.filter((text) => text.includes('isOwn')).length).toBeGreaterThan(50)
+        expect(texts).toEqual(expected[Number(overlaps)])
+      },
+    )
+  },
+)
 
 test.each(['simulation', 'threads'] as const)(
   'notifies another instance on the %s host',

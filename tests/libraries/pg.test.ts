@@ -1,20 +1,14 @@
 /** Verifies how `pg` interacts with the trace, with faults, and with the rest of the engine. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { CommitTimes } from '../../app/simulation/postgres/backends/commit-times.ts'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { runProgram } from './run-program.ts'
 import { createDatabaseSpec, type DatabaseLabOptions } from './sql-probe-specs.ts'
-
-let supervisor: Supervisor
-beforeAll(() => {
-  supervisor = createRealSupervisor()
-})
-afterAll(() => supervisor.close())
 
 type Options = DatabaseLabOptions & Pick<RunSpec, 'faults' | 'host'>
 

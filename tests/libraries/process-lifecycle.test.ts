@@ -1,13 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { createRealSupervisor } from '../support/build.ts'
 import { formatMeter } from '../support/metered-lab.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
-
-const supervisor = createRealSupervisor(0, 1)
-afterAll(() => supervisor.close())
 
 const imports = `import { serve } from '@hono/node-server'
 import { call, db, handle, log, platform, publish, sleep, work } from 'orrery'

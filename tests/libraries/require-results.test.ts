@@ -1,9 +1,10 @@
 /** Compares what `require` returns in a service with the real packages and Node.js modules. */
+
 import { execFileSync } from 'node:child_process'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
 import { bundledPackages, listPackageSpecifiers } from '../../app/model/sdk/libraries.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
 
@@ -36,9 +37,6 @@ function parseShapes(lines: readonly string[]): Record<string, Shape> {
   const reports = parts.join('').split(';').filter(Boolean)
   return Object.fromEntries(reports.map((text) => JSON.parse(text)))
 }
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function collectLogs(code: string): Promise<string[]> {
   const files = { 'app.ts': `import { handle } from 'orrery'\nhandle('go', () => {})\n${code}` }

@@ -1,8 +1,9 @@
 /** Compares `pg` and the libraries that use it with the real driver on a PostgreSQL server. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
+
+import { beforeAll, describe, expect, test } from 'vitest'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { requires } from '../support/prerequisites.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { withRealPostgres } from './real-postgres.ts'
 import { runProgram } from './run-program.ts'
 import { createSqlProbeSpec, type DatabaseLabOptions, sqlProbeNames } from './sql-probe-specs.ts'
@@ -16,30 +17,31 @@ async function runProbesOnNode(config: object): Promise<Record<string, unknown>>
   return results
 }
 
-describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Node.js', () => {
-  let supervisor: Supervisor
-  let expected: Record<string, unknown>
-  beforeAll(async () => {
-    supervisor = createRealSupervisor()
-    expected = await withRealPostgres(runProbesOnNode)
-  }, 180_000)
-  afterAll(() => supervisor.close())
+describe.runIf(requires(installedPostgresBinaries, 'a PostgreSQL server'))(
+  'the probes behave as on Node.js',
+  () => {
+    let expected: Record<string, unknown>
+    beforeAll(async () => {
+      expected = await withRealPostgres(runProbesOnNode)
+    }, 180_000)
 
-  test.each([
-    ['in the simulation', {}, 'simulation'],
-    ['on threads', { endMs: 5_000 }, 'threads'],
-  ] as const)('%s', { timeout: 90_000 }, async (_title, options, host) => {
-    // On threads, statements take real time.
-    const names = sqlProbeNames.filter((name) => host !== 'threads' || name !== 'pg-generated')
-    const run = (lab: DatabaseLabOptions) =>
-      runProgram(supervisor, { ...createSqlProbeSpec(lab, names), host })
-    let outcome = await run(options)
-    // A run on threads has a fixed duration in real time, which a busy machine can exceed.
-    if (host === 'threads' && outcome.result.error !== null) outcome = await run({ endMs: 40_000 })
-    const { result, texts } = outcome
-    expect(result).toMatchObject({ error: null, uncaught: [] })
-    if (host === 'simulation') expect(result.remarks).toEqual([])
-    const results = JSON.parse(texts.join(''))
-    for (const name of names) expect.soft(results[name], name).toEqual(expected[name])
-  })
-})
+    test.each([
+      ['in the simulation', {}, 'simulation'],
+      ['on threads', { endMs: 5_000 }, 'threads'],
+    ] as const)('%s', { timeout: 90_000 }, async (_title, options, host) => {
+      // On threads, statements take real time.
+      const names = sqlProbeNames.filter((name) => host !== 'threads' || name !== 'pg-generated')
+      const run = (lab: DatabaseLabOptions) =>
+        runProgram(supervisor, { ...createSqlProbeSpec(lab, names), host })
+      let outcome = await run(options)
+      // A run on threads has a fixed duration in real time, which a busy machine can exceed.
+      if (host === 'threads' && outcome.result.error !== null)
+        outcome = await run({ endMs: 40_000 })
+      const { result, texts } = outcome
+      expect(result).toMatchObject({ error: null, uncaught: [] })
+      if (host === 'simulation') expect(result.remarks).toEqual([])
+      const results = JSON.parse(texts.join(''))
+      for (const name of names) expect.soft(results[name], name).toEqual(expected[name])
+    })
+  },
+)

@@ -1,7 +1,8 @@
 /** Verifies that runs with `pg` are deterministic, and that sweeps find faults in its users. */
+
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import {
   closeTestRunner,
@@ -9,13 +10,10 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runProgram } from './run-program.ts'
 import { createSqlProbeSpec, sqlLibraryProbeNames } from './sql-probe-specs.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 test('a sweep, single runs, and another process agree', { timeout: 120_000 }, async () => {
   const spec = createSqlProbeSpec({}, sqlLibraryProbeNames)

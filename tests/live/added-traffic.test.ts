@@ -1,11 +1,9 @@
 /** A verdict on a live run does not ask for traffic that the user has added. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { blankLabFiles } from '../../app/model/lab/lab-templates.ts'
 import type { LiveInput } from '../../app/model/sdk/orrery.d.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const checks = `import { always, eventually } from 'orrery'
 export default [

@@ -1,15 +1,13 @@
 /** A live run has today's date, and shows the tables that it creates. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LiveSnapshot } from '../../app/model/protocol/live-types.ts'
 import { getLabFolder } from '../../workers/content-paths.ts'
 import { readLiveSettings } from '../../workers/live/live-settings.ts'
 import { createLivePassword, startLiveRun } from '../../workers/live/start-live-run.ts'
 import { createHttpRunSpec } from '../http/run-http-lab.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const server = `import { db, log } from 'orrery'
 await db.migrate("create table coupons (until timestamptz); insert into coupons values (now() + interval '1 day')")

@@ -1,5 +1,6 @@
 /** Every lab goes live and replays identically, with and without a viewer. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import type { LiveAccess } from '../../app/model/protocol/live-types.ts'
 import { isCheckViolated } from '../../app/model/protocol/run-types.ts'
 import { parseRequestLine } from '../../app/model/protocol/user-inputs.ts'
@@ -7,11 +8,9 @@ import { getLabFolder } from '../../workers/content-paths.ts'
 import { readLiveSettings } from '../../workers/live/live-settings.ts'
 import { createLivePassword, startLiveRun } from '../../workers/live/start-live-run.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id))
 
 function sendExample({ system, addresses }: LiveAccess): Promise<unknown> {

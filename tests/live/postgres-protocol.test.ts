@@ -1,4 +1,5 @@
 /** A live lab answers the messages of the extended query protocol as a real server does. */
+
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createConnection } from 'node:net'
@@ -10,6 +11,7 @@ import { pgExtensionBundles } from '../../app/simulation/postgres/sql/supported-
 import { encodeInteger, encodeMessage } from '../../workers/live/postgres-messages.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { withRealPostgres } from '../libraries/real-postgres.ts'
+import { requires } from '../support/prerequisites.ts'
 import { serveLab } from './serve-lab.ts'
 
 const list = (items: Buffer[]): Buffer => Buffer.concat([encodeInteger(items.length, 2), ...items])
@@ -229,7 +231,7 @@ async function cancel(client: pg.Client, sql: string): Promise<unknown> {
 }
 
 describe('a live lab', { timeout: 120_000 }, () => {
-  test.skipIf(!installedPostgresBinaries)(
+  test.runIf(requires(installedPostgresBinaries, 'a PostgreSQL server'))(
     'answers like PostgreSQL',
     { tags: ['slow'] },
     async () => {

@@ -8,8 +8,9 @@ import path from 'node:path'
 import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest'
 import type { ProgramVerdict } from '../../app/simulation/judging/exercise/program-report.ts'
 import { runOrreryCli, runOrreryCliIn } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { canRunPrograms, programsFolder } from './run-program.ts'
+import { programsFolder } from './run-program.ts'
 
 const command = `'${process.execPath}' '${programsFolder}/configured.mjs'`
 const service = ['--service', `receiver=${command}`]
@@ -50,7 +51,7 @@ async function judge({ skip }: TestContext, folder: string, ...args: string[]) {
   return { code, verdict, error }
 }
 
-describe.skipIf(!canRunPrograms)('the addresses of a program', { timeout: 120_000 }, () => {
+describe.runIf(requiresPosix())('the addresses of a program', { timeout: 120_000 }, () => {
   test('one message names every variable that was reached', async (context) => {
     const [production, sandbox] = [await startMock(), await startMock()]
     const folder = await createProject(

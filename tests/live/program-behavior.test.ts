@@ -1,9 +1,11 @@
 /** An outside program streams, pauses, and stops as a service of the lab does. */
+
 import path from 'node:path'
 import { describe, expect, type TestContext, test } from 'vitest'
 import { runOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { canRunPrograms, runProgram, selectProgram } from './run-program.ts'
+import { runProgram, selectProgram } from './run-program.ts'
 
 const reader = `import { createServer } from 'node:http'
 import { Readable } from 'node:stream'
@@ -101,7 +103,7 @@ const read = (route: string, startMs: number): Pick<Experiment, 'method' | 'load
   load: `startMs: ${startMs}, payload: () => ({ path: '${route}' })`,
 })
 
-describe.skipIf(!canRunPrograms)('an outside program', { timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('an outside program', { timeout: 240_000 }, () => {
   const slow = { tags: ['slow'] }
   const passed = { result: 'passed' }
 

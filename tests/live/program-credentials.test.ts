@@ -1,4 +1,5 @@
 /** Nothing that Orrery shows or saves has a credential of an outside program or of its lab. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, type TestContext, test, vi } from 'vitest'
@@ -8,8 +9,9 @@ import { decodeReplayRows } from '../../app/analysis/replay/rows-codec.ts'
 import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { listDecodedTexts } from '../../workers/live/replace-in-live-input.ts'
 import { runOrreryCliIn } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { canRunPrograms, programsFolder } from './run-program.ts'
+import { programsFolder } from './run-program.ts'
 
 const signingSecret = 'whsec-invented-signing-secret'
 const variables = {
@@ -122,7 +124,7 @@ const save = ['--save', 'saved/bug.orrery']
 /** The check fails only if the program has read back its values and accepted both signatures. */
 const observed = /Observed: \{"event_id":"evt-4711"/
 
-describe.skipIf(!canRunPrograms)('credentials', { timeout: 120_000 }, () => {
+describe.runIf(requiresPosix())('credentials', { timeout: 120_000 }, () => {
   test('the saved run repeats with placeholders', async (context) => {
     const args = ['run', './lab', ...selectProgram('plain'), ...save, '--watch', '--csv', 'saved']
     const { error, report, replay, repeat } = await runWithoutLeak(context, {}, ...args)

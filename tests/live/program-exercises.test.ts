@@ -5,14 +5,9 @@ import { describe, expect, type TestContext, test } from 'vitest'
 import { showsLostUpdate } from '../../app/model/protocol/story-types.ts'
 import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
 import { runOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import {
-  canRunPrograms,
-  exercises,
-  runProgram,
-  type Service,
-  selectProgram,
-} from './run-program.ts'
+import { exercises, runProgram, type Service, selectProgram } from './run-program.ts'
 
 function grade(context: TestContext, service: Service, design: string, ...flags: string[]) {
   const program = selectProgram(service, design)
@@ -21,7 +16,7 @@ function grade(context: TestContext, service: Service, design: string, ...flags:
 
 const options = { timeout: 900_000, tags: ['slow'] }
 
-describe.skipIf(!canRunPrograms)('a program', options, () => {
+describe.runIf(requiresPosix())('a program', options, () => {
   test.for<[Service, string]>([
     ['order', 'correct'],
     ['order', 'idle-transaction'],
@@ -65,7 +60,7 @@ describe.skipIf(!canRunPrograms)('a program', options, () => {
   })
 })
 
-describe.skipIf(!canRunPrograms)('a program gets no verdict', options, () => {
+describe.runIf(requiresPosix())('a program gets no verdict', options, () => {
   test('if it does not start again after a crash', async (context) => {
     const { verdict, output } = await grade(context, 'order', 'create-once')
     expect(verdict).toMatchObject({ cause: 'start', reason: expect.stringContaining('again') })

@@ -2,17 +2,17 @@
  * The likeliest mistakes in each exercise with starters fail for their own reasons. One failed run
  * decides a verdict, so each mistake gets only the run of the exercise's plan that is meant for it.
  */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import type { ProgramTrial } from '../../app/model/protocol/program-types.ts'
 import { createExerciseJudge } from '../../workers/cli/program/grade-program.ts'
 import type { CliCommandContext } from '../../workers/cli/resolve-run-arguments.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-import { canRunPrograms, exercises, programsFolder, type Service } from './run-program.ts'
+import { exercises, programsFolder, type Service } from './run-program.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 /** The terminal receives only notices about credentials, which these programs do not send. */
 const context = {
   supervisor,
@@ -85,7 +85,7 @@ const mistakes: [service: Service, design: string, trial: string, because: RegEx
   ['billing', 'lost-update', 'repeated-requests, pause, overlap', /USD available/],
 ]
 
-describe.skipIf(!canRunPrograms)('a program', { timeout: 300_000, tags: ['slow'] }, () => {
+describe.runIf(requiresPosix())('a program', { timeout: 300_000, tags: ['slow'] }, () => {
   test.concurrent.for(mistakes)(
     'fails as %s with the design %s in the run %s',
     async ([service, design, description, because], { skip }) => {

@@ -1,11 +1,13 @@
 /** The templates for outside programs test one with only a few settings. */
+
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
 import { runOrreryCli, runOrreryCliIn, spawnOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { canRunPrograms, programsFolder, runProgram, selectProgram } from './run-program.ts'
+import { programsFolder, runProgram, selectProgram } from './run-program.ts'
 
 const slow = { tags: ['slow'] }
 
@@ -20,7 +22,7 @@ async function createLab(template: string, changes: object = {}): Promise<string
 const receiver = (design: string) => selectProgram('receiver', design)
 const sweep = runProgram<ProgramSweepReport>
 
-describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
+describe.runIf(requiresPosix())('the settings', { timeout: 120_000 }, () => {
   test.for([
     [{ route: '/webhook' }, /"route" in settings.json must be a method and a path/],
     [{ effectQuery: 'select 1' }, /unknown setting "effectQuery"/],
@@ -134,7 +136,7 @@ describe.skipIf(!canRunPrograms)('the settings', { timeout: 120_000 }, () => {
   })
 })
 
-describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => {
+describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
   test('sends one delivery to a program that uses another database', async (context) => {
     const lab = await createLab('webhook')
     const report = await sweep(context, receiver('other-database'), 'sweep', lab)
@@ -241,7 +243,7 @@ describe.skipIf(!canRunPrograms)('sweep --service', { timeout: 400_000 }, () => 
   })
 })
 
-describe.skipIf(!canRunPrograms)('the template api', { timeout: 400_000 }, () => {
+describe.runIf(requiresPosix())('the template api', { timeout: 400_000 }, () => {
   const api = (design: string) => `api='${process.execPath}' transfers.mjs ${design}`
 
   test.for([
@@ -281,7 +283,7 @@ describe.skipIf(!canRunPrograms)('the template api', { timeout: 400_000 }, () =>
   })
 })
 
-describe.skipIf(!canRunPrograms)('the template consumer', { timeout: 400_000 }, () => {
+describe.runIf(requiresPosix())('the template consumer', { timeout: 400_000 }, () => {
   const consumer = (design: string) => `consumer='${process.execPath}' bookings.mjs ${design}`
   const kafka = { destination: { topic: 'payments', partitionKey: '{id}' } }
 

@@ -1,18 +1,20 @@
 /** `run --service` puts an outside program in the place of a service of the user's own lab. */
+
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createSuiteFolder, createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { canRunPrograms, runProgram, selectProgram } from './run-program.ts'
+import { runProgram, selectProgram } from './run-program.ts'
 
 const folder = createSuiteFolder('orrery-program-test-')
 const lab = path.join(folder, 'lab')
 const slow = { tags: ['slow'] }
 
-describe.skipIf(!canRunPrograms)('run --service', { timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
   beforeAll(async () => {
     expect((await runOrreryCli('new', lab)).code).toBe(0)
   }, 120_000)

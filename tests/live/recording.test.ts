@@ -1,9 +1,11 @@
 /** The recording of `serve --save` survives every way in which the command can end. */
+
 import { readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { version } from '../../package.json' with { type: 'json' }
 import { runOrreryCli } from '../support/build.ts'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { serveLab } from './serve-lab.ts'
 
@@ -21,7 +23,7 @@ async function readVerdict(file: string): Promise<string> {
   return JSON.parse(out).verdict
 }
 
-describe.skipIf(process.platform === 'win32')('serve --save', () => {
+describe.runIf(requiresPosix())('serve --save', () => {
   test('writes a private file as the run grows, which replays after a kill', async () => {
     const lab = await serveLab('retry')
     await placeOrder(lab.http.shop, 'mine-1')

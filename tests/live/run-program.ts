@@ -6,7 +6,6 @@ import type { ProgramVerdict } from '../../app/simulation/judging/exercise/progr
 import { runOrreryCliIn } from '../support/build.ts'
 
 export const programsFolder = path.join(import.meta.dirname, 'programs')
-export const canRunPrograms = process.platform !== 'win32'
 
 export const exercises = {
   order: ['transactional-outbox', 'build-the-outbox'],

@@ -15,8 +15,6 @@ export const python = '/usr/bin/python3'
 export const hasClients =
   spawnSync('bash', ['-c', `type curl psql redis-cli && ${python} -c 'import pika'`], { env })
     .status === 0
-if (!hasClients)
-  console.warn('The tests of live runs need curl, psql, redis-cli, and python3-pika.')
 
 /** Returns the output and the errors of a command line. */
 export function runShell(command: string, input = ''): Promise<string> {

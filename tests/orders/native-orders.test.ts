@@ -14,6 +14,7 @@ import { loadTestPostgresImage } from '../../workers/postgres/embedded/test-fixt
 import { toRestorableCluster } from '../../workers/postgres/restorable-cluster.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { startRealPostgres } from '../libraries/real-postgres.ts'
+import { requires } from '../support/prerequisites.ts'
 import { isDeepTestRun } from '../support/test-scope.ts'
 
 const setupSql = `drop table if exists entries, accounts;
@@ -47,83 +48,88 @@ function createFile(random: SeededRandom): string {
 
 const formatEnd = (rows: readonly unknown[], code?: string) => code ?? JSON.stringify(rows)
 
-describe.runIf((installedPostgresBinaries?.major ?? 0) >= 18)('with a PostgreSQL server', () => {
-  let server: Awaited<ReturnType<typeof startRealPostgres>>
-  let monitor: pg.Client
-  let database: EmbeddedDatabase
-  const seen = new Set<string>()
-  const connect = async () => {
-    const types = { getTypeParser: () => (text: string) => text }
-    const client = new pg.Client({ ...server.config, types })
-    await client.connect()
-    return client
-  }
-  beforeAll(async () => {
-    server = await startRealPostgres()
-    monitor = await connect()
-    database = await bootPostgres(await loadTestPostgresImage())
-  }, 120_000)
-  afterAll(async () => {
-    await monitor.end()
-    await server.stop()
-    database.close()
-  })
-
-  /** The victim of a deadlock depends on real timers, so the comparison ends there. */
-  async function repeatOnServer(steps: readonly ExecutedStep[], count: number, level: string) {
-    await monitor.query(setupSql)
-    const clients = await Promise.all(Array.from({ length: count }, connect))
-    const ids: string[] = []
-    for (const client of clients) {
-      client.on('error', () => {})
-      await client.query(
-        `set default_transaction_isolation = '${level}'; set deadlock_timeout = 300`,
-      )
-      ids.push((await client.query('select pg_backend_pid() as id')).rows[0].id)
+describe.runIf(requires((installedPostgresBinaries?.major ?? 0) >= 18, 'PostgreSQL 18'))(
+  'with a PostgreSQL server',
+  () => {
+    let server: Awaited<ReturnType<typeof startRealPostgres>>
+    let monitor: pg.Client
+    let database: EmbeddedDatabase
+    const seen = new Set<string>()
+    const connect = async () => {
+      const types = { getTypeParser: () => (text: string) => text }
+      const client = new pg.Client({ ...server.config, types })
+      await client.connect()
+      return client
     }
-    const pending: Promise<string>[] = []
-    const isInDeadlock = (index: number) =>
-      steps.slice(index + 1).find(({ state }) => state !== 'waits')?.error?.code === '40P01'
-    for (const [index, { session, sql, continues, wait, result, error }] of steps.entries()) {
-      if (!continues)
-        pending[session] = clients[session]!.query({ text: sql, rowMode: 'array' }).then(
-          ({ rows }) => formatEnd(rows),
-          ({ code }) => code,
+    beforeAll(async () => {
+      server = await startRealPostgres()
+      monitor = await connect()
+      database = await bootPostgres(await loadTestPostgresImage())
+    }, 120_000)
+    afterAll(async () => {
+      await monitor.end()
+      await server.stop()
+      database.close()
+    })
+
+    /** The victim of a deadlock depends on real timers, so the comparison ends there. */
+    async function repeatOnServer(steps: readonly ExecutedStep[], count: number, level: string) {
+      await monitor.query(setupSql)
+      const clients = await Promise.all(Array.from({ length: count }, connect))
+      const ids: string[] = []
+      for (const client of clients) {
+        client.on('error', () => {})
+        await client.query(
+          `set default_transaction_isolation = '${level}'; set deadlock_timeout = 300`,
         )
-      if (error?.code === '40P01') {
-        await Promise.any(pending.map(async (end) => expect(await end).toBe('40P01')))
-        seen.add('40P01')
-        break
+        ids.push((await client.query('select pg_backend_pid() as id')).rows[0].id)
       }
-      if (wait === undefined) {
-        expect(await pending[session], sql).toBe(formatEnd(result?.rows ?? [], error?.code))
-        seen.add(error?.code ?? '')
-      } else if (!isInDeadlock(index) || steps[index + 1]!.state === 'waits') {
-        const awaited = `select locktype, mode from pg_locks where pid = ${ids[session]} and not granted`
-        const expected = [{ locktype: wait.type, mode: wait.mode }]
-        const compare = async () => expect((await monitor.query(awaited)).rows).toEqual(expected)
-        await vi.waitFor(compare, { interval: 2, timeout: 20_000 })
-        seen.add(wait.type!)
+      const pending: Promise<string>[] = []
+      const isInDeadlock = (index: number) =>
+        steps.slice(index + 1).find(({ state }) => state !== 'waits')?.error?.code === '40P01'
+      for (const [index, { session, sql, continues, wait, result, error }] of steps.entries()) {
+        if (!continues)
+          pending[session] = clients[session]!.query({ text: sql, rowMode: 'array' }).then(
+            ({ rows }) => formatEnd(rows),
+            ({ code }) => code,
+          )
+        if (error?.code === '40P01') {
+          await Promise.any(pending.map(async (end) => expect(await end).toBe('40P01')))
+          seen.add('40P01')
+          break
+        }
+        if (wait === undefined) {
+          expect(await pending[session], sql).toBe(formatEnd(result?.rows ?? [], error?.code))
+          seen.add(error?.code ?? '')
+        } else if (!isInDeadlock(index) || steps[index + 1]!.state === 'waits') {
+          const awaited = `select locktype, mode from pg_locks where pid = ${ids[session]} and not granted`
+          const expected = [{ locktype: wait.type, mode: wait.mode }]
+          const compare = async () => expect((await monitor.query(awaited)).rows).toEqual(expected)
+          await vi.waitFor(compare, { interval: 2, timeout: 20_000 })
+          seen.add(wait.type!)
+        }
       }
+      await monitor.query(
+        `select pg_terminate_backend(id, 10000) from unnest('{${ids}}'::int[]) id`,
+      )
+      await Promise.all(clients.map((client) => client.end()))
     }
-    await monitor.query(`select pg_terminate_backend(id, 10000) from unnest('{${ids}}'::int[]) id`)
-    await Promise.all(clients.map((client) => client.end()))
-  }
 
-  test('agrees on random orders of random files', { timeout: 3_600_000 }, async () => {
-    for (let seed = 1; seed <= (isDeepTestRun ? 1_000 : 40); seed++) {
-      const random = new SeededRandom(seed, 0)
-      const file = parseOrderFile(createFile(random))
-      const level = isolationLevels[random.below(3)]!
-      database.resetToImage()
-      const orders = new OrderDatabase(toRestorableCluster(database), file, level, () => {})
-      for (const _ of [1, 2]) {
-        const execution = new OrderExecution(orders, { describesWaits: true })
-        execution.run((ready) => ({ session: ready[random.below(ready.length)]! }))
-        await repeatOnServer(execution.steps, file.sessions.length, level)
+    test('agrees on random orders of random files', { timeout: 3_600_000 }, async () => {
+      for (let seed = 1; seed <= (isDeepTestRun ? 1_000 : 40); seed++) {
+        const random = new SeededRandom(seed, 0)
+        const file = parseOrderFile(createFile(random))
+        const level = isolationLevels[random.below(3)]!
+        database.resetToImage()
+        const orders = new OrderDatabase(toRestorableCluster(database), file, level, () => {})
+        for (const _ of [1, 2]) {
+          const execution = new OrderExecution(orders, { describesWaits: true })
+          execution.run((ready) => ({ session: ready[random.below(ready.length)]! }))
+          await repeatOnServer(execution.steps, file.sessions.length, level)
+        }
       }
-    }
-    const kinds = ['transactionid', 'relation', 'advisory', '40P01', '40001', '23505']
-    expect([...seen]).toEqual(expect.arrayContaining(kinds))
-  })
-})
+      const kinds = ['transactionid', 'relation', 'advisory', '40P01', '40001', '23505']
+      expect([...seen]).toEqual(expect.arrayContaining(kinds))
+    })
+  },
+)

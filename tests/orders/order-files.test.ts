@@ -2,16 +2,14 @@
 
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { searchOrders, viewOrderSteps } from '../../app/judge/plan-orders.ts'
 import type { LevelResult, OrderViews, SessionView } from '../../app/model/protocol/order-types.ts'
 import { addOrderSentences } from '../../workers/cli/output/order-report.ts'
-import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { runOrreryCliIn } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const readExample = (name: string) =>
   readFileSync(path.join(repositoryRoot, 'resources/races', `${name}.sql`), 'utf8')

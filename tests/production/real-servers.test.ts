@@ -18,6 +18,7 @@ import {
   serverTestTimeoutMs,
   startExistingServers,
 } from '../servers/existing-servers.ts'
+import { requires } from '../support/prerequisites.ts'
 import { blockingPrograms } from './blocking-programs.ts'
 import { databasePrograms, overlappingPrograms } from './database-programs.ts'
 import { disconnectPrograms } from './disconnect-programs.ts'
@@ -51,37 +52,40 @@ describe('on Node.js', () => {
   })
 })
 
-describe.skipIf(!hasServers || !redisProgram)('with servers', () => {
-  let servers: ExistingServers
-  let redis: WatchedProcess
-  let redisUrl: string
+describe.runIf(requires(hasServers && redisProgram, 'PostgreSQL, RabbitMQ, and Redis servers'))(
+  'with servers',
+  () => {
+    let servers: ExistingServers
+    let redis: WatchedProcess
+    let redisUrl: string
 
-  beforeAll(async () => {
-    const [port] = await findFreePorts(1)
-    const args = ['--bind', '127.0.0.1', '--port', `${port}`, '--save', '']
-    redis = new WatchedProcess([redisProgram!, ...args], {})
-    redisUrl = `redis://127.0.0.1:${port}`
-    servers = await startExistingServers(process.env.ORRERY_RABBITMQ_4)
-    await vi.waitUntil(() => isListening(port!), { timeout: serverTestTimeoutMs })
-  }, serverTestTimeoutMs)
-  afterAll(() => Promise.all([servers?.stop(), redis?.kill()]))
+    beforeAll(async () => {
+      const [port] = await findFreePorts(1)
+      const args = ['--bind', '127.0.0.1', '--port', `${port}`, '--save', '']
+      redis = new WatchedProcess([redisProgram!, ...args], {})
+      redisUrl = `redis://127.0.0.1:${port}`
+      servers = await startExistingServers(process.env.ORRERY_RABBITMQ_4)
+      await vi.waitUntil(() => isListening(port!), { timeout: serverTestTimeoutMs })
+    }, serverTestTimeoutMs)
+    afterAll(() => Promise.all([servers?.stop(), redis?.kill()]))
 
-  test.each(withServers)('$title', options, async (program) => {
-    const url = servers.formatPostgresUrl('orrery')
-    const admin = new pg.Client(url)
-    await admin.connect()
-    await admin.query('drop schema if exists public cascade; create schema public')
-    await admin.end()
-    const cache = await createClient({ url: redisUrl }).connect()
-    await cache.flushAll()
-    cache.destroy()
-    const variables = {
-      PGHOST: new URL(url).searchParams.get('host')!,
-      PGUSER: 'orrery',
-      PGDATABASE: 'postgres',
-      AMQP_URL: servers.urls.amqp,
-      REDIS_URL: redisUrl,
-    }
-    expect(await runOnNode(program, variables)).toEqual(program.result)
-  })
-})
+    test.each(withServers)('$title', options, async (program) => {
+      const url = servers.formatPostgresUrl('orrery')
+      const admin = new pg.Client(url)
+      await admin.connect()
+      await admin.query('drop schema if exists public cascade; create schema public')
+      await admin.end()
+      const cache = await createClient({ url: redisUrl }).connect()
+      await cache.flushAll()
+      cache.destroy()
+      const variables = {
+        PGHOST: new URL(url).searchParams.get('host')!,
+        PGUSER: 'orrery',
+        PGDATABASE: 'postgres',
+        AMQP_URL: servers.urls.amqp,
+        REDIS_URL: redisUrl,
+      }
+      expect(await runOnNode(program, variables)).toEqual(program.result)
+    })
+  },
+)

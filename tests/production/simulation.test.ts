@@ -1,9 +1,9 @@
 /** Each program has the result that `real-servers.test.ts` confirms, or the run warns. */
 
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { blockingPrograms } from './blocking-programs.ts'
 import { databasePrograms, overlappingPrograms } from './database-programs.ts'
 import { disconnectPrograms } from './disconnect-programs.ts'
@@ -11,9 +11,6 @@ import { eventLoopPrograms } from './event-loop-programs.ts'
 import { httpPrograms } from './http-programs.ts'
 import { createSpec } from './program-spec.ts'
 import { streamPrograms } from './stream-programs.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 async function simulate(spec: RunSpec) {
   const { result, logs } = await runProgram(supervisor, spec)

@@ -2,6 +2,7 @@
  * Validates the installer configuration against electron-builder's schema (`scheme.json` in
  * `app-builder-lib`), and checks that the files it refers to exist.
  */
+
 import { spawnSync } from 'node:child_process'
 import {
   existsSync,
@@ -22,6 +23,7 @@ import { parse } from 'yaml'
 import { z } from 'zod'
 import { stageDebianPackage } from '../../scripts/packaging/linux-packages.mjs'
 import { writeReleasePage } from '../../scripts/packaging/write-release-page.mjs'
+import { requiresLinux } from '../support/prerequisites.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const lock = JSON.parse(readRepositoryFile('scripts/packaging/package-lock.json'))
@@ -60,43 +62,40 @@ test('Chromium keeps its text for every language of the UI', () => {
   )
 })
 
-test.runIf(process.platform === 'linux')(
-  'the .deb is usable by every user and has the sandbox',
-  () => {
-    const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-deb-'))
-    const [app, staged] = [path.join(folder, 'app'), path.join(folder, 'staged')]
-    const getMode = (file: string) => (statSync(file).mode & 0o7777).toString(8)
-    const readStaged = (name: string) => readFileSync(path.join(staged, name), 'utf8')
-    try {
-      mkdirSync(app)
-      for (const [name, mode] of Object.entries({
-        orrery: 0o700,
-        'chrome-sandbox': 0o700,
-        data: 0o600,
-        'lua.wasm': 0o700,
-      }))
-        writeFileSync(path.join(app, name), name, { mode })
-      stageDebianPackage(app, staged)
-      const modes = ['', 'orrery', 'chrome-sandbox', 'data', 'lua.wasm'].map((name) =>
-        getMode(path.join(staged, 'opt/orrery', name)),
-      )
-      expect(modes).toEqual(['755', '755', '4755', '644', '644'])
-      expect(getMode(path.join(app, 'chrome-sandbox'))).toBe('700')
-      expect(readlinkSync(path.join(staged, 'usr/bin/orrery'))).toBe('/opt/orrery/orrery')
-      // Without maintainer scripts, an upgrade or a removal cannot touch the user's data.
-      expect(readdirSync(path.join(staged, 'DEBIAN'))).toEqual(['control'])
-      expect(readStaged('DEBIAN/control')).toMatch(/^Depends: .*libgtk-3-0t64 \| libgtk-3-0, /m)
-      const [{ mimeType }] = configuration.fileAssociations
-      const { desktopName } = JSON.parse(readRepositoryFile('package.json'))
-      expect(readStaged(`usr/share/applications/${desktopName}`)).toContain(`MimeType=${mimeType};`)
-      expect(readStaged('usr/share/mime/packages/orrery.xml')).toContain(`type="${mimeType}"`)
-    } finally {
-      rmSync(folder, { recursive: true, force: true })
-    }
-  },
-)
+test.runIf(requiresLinux())('the .deb is usable by every user and has the sandbox', () => {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-deb-'))
+  const [app, staged] = [path.join(folder, 'app'), path.join(folder, 'staged')]
+  const getMode = (file: string) => (statSync(file).mode & 0o7777).toString(8)
+  const readStaged = (name: string) => readFileSync(path.join(staged, name), 'utf8')
+  try {
+    mkdirSync(app)
+    for (const [name, mode] of Object.entries({
+      orrery: 0o700,
+      'chrome-sandbox': 0o700,
+      data: 0o600,
+      'lua.wasm': 0o700,
+    }))
+      writeFileSync(path.join(app, name), name, { mode })
+    stageDebianPackage(app, staged)
+    const modes = ['', 'orrery', 'chrome-sandbox', 'data', 'lua.wasm'].map((name) =>
+      getMode(path.join(staged, 'opt/orrery', name)),
+    )
+    expect(modes).toEqual(['755', '755', '4755', '644', '644'])
+    expect(getMode(path.join(app, 'chrome-sandbox'))).toBe('700')
+    expect(readlinkSync(path.join(staged, 'usr/bin/orrery'))).toBe('/opt/orrery/orrery')
+    // Without maintainer scripts, an upgrade or a removal cannot touch the user's data.
+    expect(readdirSync(path.join(staged, 'DEBIAN'))).toEqual(['control'])
+    expect(readStaged('DEBIAN/control')).toMatch(/^Depends: .*libgtk-3-0t64 \| libgtk-3-0, /m)
+    const [{ mimeType }] = configuration.fileAssociations
+    const { desktopName } = JSON.parse(readRepositoryFile('package.json'))
+    expect(readStaged(`usr/share/applications/${desktopName}`)).toContain(`MimeType=${mimeType};`)
+    expect(readStaged('usr/share/mime/packages/orrery.xml')).toContain(`type="${mimeType}"`)
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+})
 
-test.runIf(process.platform === 'linux')('a missing tool is reported before the build', () => {
+test.runIf(requiresLinux())('a missing tool is reported before the build', () => {
   const args = ['scripts/packaging/package.mjs', '--format', 'deb', '--no-verdicts']
   const options = { cwd: repositoryRoot, env: { PATH: '/nowhere' }, encoding: 'utf8' } as const
   expect(spawnSync(process.execPath, args, options)).toMatchObject({

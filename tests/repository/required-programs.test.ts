@@ -1,4 +1,5 @@
 /** With `ORRERY_STRICT=1`, it is an error if other tests would be skipped for lack of a program. */
+
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { starterLanguages } from '../../app/content/starters/starter-types.ts'
@@ -10,11 +11,12 @@ import { protocProgram } from '../grpc/protoc.ts'
 import { hasKafka } from '../kafka/private-kafka.ts'
 import { hasClients } from '../live/run-shell.ts'
 import { hasServers } from '../servers/existing-servers.ts'
+import { requires } from '../support/prerequisites.ts'
 import { hasToolchain } from '../support/toolchains.ts'
 
 const isStrict = Boolean(process.env.ORRERY_STRICT)
 
-test.runIf(isStrict)('every server and client is installed', () => {
+test.runIf(requires(isStrict, 'ORRERY_STRICT=1'))('every server and client is installed', () => {
   const programs = {
     PostgreSQL: installedPostgresBinaries,
     Redis: redisInstallation,
@@ -31,9 +33,12 @@ test.runIf(isStrict)('every server and client is installed', () => {
   expect(missing.map(([name]) => name)).toEqual([])
 })
 
-test.runIf(isStrict)('the window tests use the Electron of package.json', () => {
-  expect(missingDesktopReason).toBeNull()
-  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' }
-  const version = execFileSync(electronBinary!, ['-p', 'process.versions.electron'], { env })
-  expect(String(version).trim()).toBe(devDependencies.electron)
-})
+test.runIf(requires(isStrict, 'ORRERY_STRICT=1'))(
+  'the window tests use the Electron of package.json',
+  () => {
+    expect(missingDesktopReason).toBeNull()
+    const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' }
+    const version = execFileSync(electronBinary!, ['-p', 'process.versions.electron'], { env })
+    expect(String(version).trim()).toBe(devDependencies.electron)
+  },
+)

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { countCommits, readChanges } from '../../scripts/test/recent-changes.mjs'
 import { createScheduler, type PlannedUnit, selectUnits } from '../../scripts/test/select-units.mjs'
 import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
+import { requires } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
 const redisClient = 'app/simulation/platform/modules/redis/transaction.ts'
@@ -67,11 +68,9 @@ test('CI begins with released data and consent, and many changed labs displace n
   expect(new Set(names).size).toBe(names.length)
 })
 
-test('successive commits run every unit', () => {
-  // One round has a commit for every 300 s of units.
-  const commitCount = Math.ceil(ciUnits.reduce((sum, { seconds }) => sum + seconds, 0) / 300)
+test('30 successive commits run every unit', () => {
   const waiting = new Set(listNames(ciUnits))
-  for (let commit = 1_000; commit < 1_000 + commitCount; commit++)
+  for (let commit = 1_000; commit < 1_030; commit++)
     for (const { name } of listStartedUnits(commit)) waiting.delete(name)
   expect([...waiting]).toEqual([])
 })
@@ -85,34 +84,37 @@ test('a folder without Git has no changes and accepts no base', () => {
 
 const hasGit = spawnSync('git', ['--version']).status === 0
 
-test.runIf(hasGit)('changes come from commits and edits, also in a shallow clone', () => {
-  const [folder, clone] = [createFolder(), createFolder()]
-  const settings = ['user.name=Test', 'user.email=test@example.com', 'commit.gpgsign=false']
-  const git = (...args: string[]) =>
-    execFileSync('git', [...settings.flatMap((setting) => ['-c', setting]), ...args], {
-      cwd: folder,
-      stdio: 'pipe',
+test.runIf(requires(hasGit, 'Git'))(
+  'changes come from commits and edits, also in a shallow clone',
+  () => {
+    const [folder, clone] = [createFolder(), createFolder()]
+    const settings = ['user.name=Test', 'user.email=test@example.com', 'commit.gpgsign=false']
+    const git = (...args: string[]) =>
+      execFileSync('git', [...settings.flatMap((setting) => ['-c', setting]), ...args], {
+        cwd: folder,
+        stdio: 'pipe',
+      })
+    git('init')
+    for (const name of ['first', 'ü ber', 'third']) {
+      writeFileSync(path.join(folder, name), name)
+      git('add', '.')
+      git('commit', '-m', name)
+    }
+    git('clone', '--depth=2', pathToFileURL(folder).href, clone)
+    rmSync(path.join(folder, 'first'))
+    writeFileSync(path.join(folder, 'new'), '')
+    const edits = { files: ['first', 'new'] }
+    expect(readChanges(folder)).toMatchObject({
+      changes: [edits, { files: ['third'] }, { files: ['ü ber'] }],
     })
-  git('init')
-  for (const name of ['first', 'ü ber', 'third']) {
-    writeFileSync(path.join(folder, name), name)
-    git('add', '.')
-    git('commit', '-m', name)
-  }
-  git('clone', '--depth=2', pathToFileURL(folder).href, clone)
-  rmSync(path.join(folder, 'first'))
-  writeFileSync(path.join(folder, 'new'), '')
-  const edits = { files: ['first', 'new'] }
-  expect(readChanges(folder)).toMatchObject({
-    changes: [edits, { files: ['third'] }, { files: ['ü ber'] }],
-  })
-  expect(readChanges(folder, 'HEAD~1')).toMatchObject({
-    changes: [edits, { files: ['third'] }],
-  })
-  expect(readChanges(clone)).toMatchObject({
-    changes: [{ files: ['third'] }],
-    summary: expect.stringContaining('shallow'),
-  })
-  expect([folder, clone, createFolder()].map(countCommits)).toEqual([3, null, null])
-  expect(readChanges(clone, 'HEAD~2')).toEqual({ error: expect.stringContaining('--unshallow') })
-})
+    expect(readChanges(folder, 'HEAD~1')).toMatchObject({
+      changes: [edits, { files: ['third'] }],
+    })
+    expect(readChanges(clone)).toMatchObject({
+      changes: [{ files: ['third'] }],
+      summary: expect.stringContaining('shallow'),
+    })
+    expect([folder, clone, createFolder()].map(countCommits)).toEqual([3, null, null])
+    expect(readChanges(clone, 'HEAD~2')).toEqual({ error: expect.stringContaining('--unshallow') })
+  },
+)

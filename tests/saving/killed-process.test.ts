@@ -1,3 +1,4 @@
+// @module-tag isolated
 /** What a call has saved is still there after SIGKILL has ended the backend's process. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'

@@ -1,3 +1,4 @@
+// @module-tag isolated
 /** Makes each call that writes with two windows and with a lost connection. */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'

@@ -18,12 +18,6 @@ const missing = listMissingPrograms(machine)
 
 export const hasServers = missing.length === 0
 
-if (!hasServers) {
-  process.stderr.write(
-    `The tests of --host servers are skipped, because these programs were not found: ${missing.join(', ')}. See docs/reference/real-servers.md.\n`,
-  )
-}
-
 /** Allows for starting RabbitMQ on a very busy machine. */
 export const serverTestTimeoutMs = 600_000
 

@@ -1,11 +1,9 @@
 /** Runs one program with Express and axios on every host. No test asserts a duration. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { redisInstallation } from '../components/redis-server.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-
-const supervisor = createRealSupervisor(0, 1)
-afterAll(() => supervisor.close())
+import { supervisor } from '../support/shared-supervisor.ts'
 
 const redis = `import { createClient } from 'redis'
 const redis = await createClient({ url: 'redis://cache' }).on('error', () => {}).connect()\n`

@@ -1,5 +1,7 @@
 /** Runs the programs that are compared with Node.js on the servers host, with the real `ws`. */
+
 import { expect, test } from 'vitest'
+import { requiresPosix } from '../support/prerequisites.ts'
 import { createSocketRunner, type SocketLab } from '../websockets/socket-lab.ts'
 import {
   clientHelpers,
@@ -27,7 +29,7 @@ const lab: SocketLab = {
   })`,
 }
 
-test.skipIf(process.platform === 'win32')(
+test.runIf(requiresPosix())(
   'gives the logs and frames of the simulation',
   { timeout: 300_000 },
   async () => {

@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** Builds every starter and solution with the printed commands, and judges one per language. */
 
 import { exec } from 'node:child_process'

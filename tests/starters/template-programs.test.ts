@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** Follows the README of each template for an outside program. */
 import { exec } from 'node:child_process'
 import { readFileSync } from 'node:fs'

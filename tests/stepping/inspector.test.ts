@@ -1,14 +1,12 @@
 /** Compares the recorded variables with those that the inspector of Node.js reports. */
+
 import { Session } from 'node:inspector'
 import vm from 'node:vm'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { listKnownChildren, type ValueNode } from '../../app/analysis/stepping/step-variables.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** The variables are compared after each line that ends with `//`. */
 const programs = {

@@ -1,5 +1,6 @@
 /** Records a sample of the labs and the challenges. Another fingerprint would be refused. */
-import { afterAll, expect, test } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import { assembleDesignLab, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
 import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
@@ -7,12 +8,9 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 /** These labs compute more values at startup than the search for an origin can follow. */
 const labsBeyondValueLimit = ['geographic-search']

@@ -1,12 +1,9 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { readSqlColumns } from '../../app/analysis/stepping/sql-columns.ts'
 import type { OriginEntry } from '../../app/model/protocol/value-origins.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const boundaries = /^(request|response|message|row)$/
 

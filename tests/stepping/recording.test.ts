@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { listChangedLines } from '../../app/analysis/stepping/changed-lines.ts'
 import { describeContinuation, describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import {
@@ -9,11 +9,8 @@ import { listKnownChildren } from '../../app/analysis/stepping/step-variables.ts
 import { SteppedRun } from '../../app/analysis/stepping/stepped-run.ts'
 import type { StepFlow } from '../../app/model/protocol/step-recording.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const imports = "import { call, handle, log, sleep, state } from 'orrery';"
 const recordApp = (source: string, services?: string) =>

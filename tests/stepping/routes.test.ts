@@ -1,12 +1,9 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import type { Fault } from '../../app/model/sdk/orrery.d.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const sink = `import { handle, subscribe } from 'orrery'
 subscribe('orders', (order) => order.n)

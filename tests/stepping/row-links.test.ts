@@ -1,11 +1,9 @@
 /** A result is linked only to rows that the query returned, and to writes that it could see. */
-import { afterAll, expect, test } from 'vitest'
-import { createProgramSpec } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
-import { record } from './record.ts'
 
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
+import { expect, test } from 'vitest'
+import { createProgramSpec } from '../libraries/run-program.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { record } from './record.ts'
 
 /** Executes the statements on one connection, with 1 for `$1`, and returns the selects. */
 async function listSelects(statements: readonly string[]) {

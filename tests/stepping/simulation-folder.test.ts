@@ -1,10 +1,7 @@
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const spec = createProgramSpec(
   {

@@ -1,12 +1,10 @@
 /** Runs and steps through `using` declarations, whose resources are disposed of implicitly. */
-import { afterAll, describe, expect, test } from 'vitest'
+
+import { describe, expect, test } from 'vitest'
 import { describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 import { record } from './record.ts'
-
-const supervisor = createRealSupervisor()
-afterAll(() => supervisor.close())
 
 const metered =
   '{ app: { meter: { requestMs: 1, sendMs: 1, kilobyteMs: 1, stepMs: 0.0001, memoryKb: 999, broker: false } } }'

@@ -3,6 +3,7 @@
  * temporary folder under the hash of its sources and prerequisites, because it needs the network
  * and a lot of time.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -10,6 +11,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { starterToolchains } from '../../app/content/starters/starter-toolchains.ts'
 import type { StarterLanguage } from '../../app/content/starters/starter-types.ts'
+import { requires } from './prerequisites.ts'
 
 interface Toolchain {
   /** A command that succeeds if the prerequisites of the starters are installed. */
@@ -32,13 +34,11 @@ const toolchains: Readonly<Record<StarterLanguage, Toolchain>> = {
   },
 }
 
-/** Prints a message if the toolchain is missing. */
 export function hasToolchain(language: StarterLanguage): boolean {
   const { probe } = toolchains[language]
   const { prerequisites } = starterToolchains[language]
   const isInstalled = process.platform !== 'win32' && spawnSync('sh', ['-c', probe]).status === 0
-  if (!isInstalled) console.warn(`Some tests are skipped, because they need ${prerequisites}.`)
-  return isInstalled
+  return requires(isInstalled, prerequisites)
 }
 
 function hashBuild(language: StarterLanguage, folder: string): string {

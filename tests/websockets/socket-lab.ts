@@ -1,8 +1,8 @@
 /** Runs a lab in which `client` starts its code at 10 ms and connects to `server`. */
-import { afterAll } from 'vitest'
+
 import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { createRealSupervisor } from '../support/build.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 export interface SocketLab {
   readonly server: string
@@ -52,8 +52,6 @@ export default lab({
 
 /** Call this at the top level of a test file. */
 export function createSocketRunner() {
-  const supervisor = createRealSupervisor(0, 1)
-  afterAll(() => supervisor.close())
   return async (lab: SocketLab, overrides: Partial<RunSpec> = {}) => {
     const { result, logs } = await runProgram(supervisor, { ...createSpec(lab), ...overrides })
     const read = (service: string): string[] =>

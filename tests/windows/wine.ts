@@ -22,15 +22,7 @@ const installation = path.join(os.homedir(), '.cache', 'orrery-windows-node')
 const node = process.env.ORRERY_WINDOWS_NODE || path.join(installation, 'node.exe')
 const isInstalled = (program: string): boolean => spawnSync(program, ['--version']).status === 0
 
-function findMissingProgram(): string | null {
-  if (!isInstalled('wine')) return 'Install Wine. On Debian, its packages are wine and wine64.'
-  if (existsSync(node) || isInstalled('micromamba')) return null
-  return 'Install micromamba, or set ORRERY_WINDOWS_NODE to the path of node.exe.'
-}
-
-const missing = findMissingProgram()
-if (missing !== null) process.stderr.write(`The tests under Wine are skipped. ${missing}\n`)
-export const canRunWine = missing === null
+export const canRunWine = isInstalled('wine') && (existsSync(node) || isInstalled('micromamba'))
 
 export const toWindowsPath = (file: string): string => `Z:${file.replaceAll('/', '\\')}`
 

@@ -14,6 +14,7 @@ import { formatReproduceCommand } from '../../../workers/cli/output/verification
 import { sourceAnalyzer } from '../../../workers/mutation/source-analyzer.ts'
 import { readGlossary, readLabFiles } from '../../../workers/read-labs.ts'
 import { createRealSupervisor } from '../../support/build.ts'
+import { supervisor as sharedSupervisor } from '../../support/shared-supervisor.ts'
 import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
 import { shareRuns } from './shared-runs.ts'
 
@@ -113,7 +114,7 @@ export async function openLabSession(supervisor: Supervisor, lab: LabFiles): Pro
   return new LabSession(supervisor, lab, description, solutions)
 }
 
-const idleSupervisors: Supervisor[] = []
+const idleSupervisors: Supervisor[] = isDeepTestRun ? [] : [sharedSupervisor]
 
 /** Lends a lab process to `use`. Concurrent tests get separate ones, which later tests reuse. */
 export async function withSupervisor<T>(use: (supervisor: Supervisor) => Promise<T>): Promise<T> {
@@ -131,10 +132,6 @@ export function withLabSession<T>(
 ): Promise<T> {
   const files = typeof lab === 'string' ? readLabFiles(labsFolder, lab) : lab
   return withSupervisor(async (supervisor) => use(await openLabSession(supervisor, files)))
-}
-
-export function closeLabSessions(): void {
-  for (const supervisor of idleSupervisors.splice(0)) supervisor.close()
 }
 
 /** Collects the problems of each item sequentially. */

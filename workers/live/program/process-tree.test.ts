@@ -6,6 +6,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { transformSync } from 'amaro'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { requires } from '../../../tests/support/prerequisites.ts'
 import { startProcessTree } from './process-tree.ts'
 
 /** Prints the IDs of the shell's child, and of a grandchild in a session of its own. */
@@ -26,7 +27,7 @@ function listRunning(pids: string): string[] {
 
 const canRun = process.platform !== 'win32' && spawnSync('ps').status === 0
 
-describe.skipIf(!canRun)('a process tree', { timeout: 60_000 }, () => {
+describe.runIf(requires(canRun, 'ps'))('a process tree', { timeout: 60_000 }, () => {
   test('is killed with the descendants that have left its group', async () => {
     let tree: ReturnType<typeof startProcessTree> | undefined
     const exits: string[] = []

@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { parseEnv } from 'node:util'
 import { describe, expect, test } from 'vitest'
+import { requires } from '../../../tests/support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../../../tests/support/temporary-files.ts'
 import { createProgramEnvironment, type ProgramSettings } from './program-environment.ts'
 
@@ -284,7 +285,7 @@ test('without an alias, a host includes its port, so that a default port leads n
   })
 })
 
-test.skipIf(spawnSync('make', ['--version']).error).for(['run', 'nested'])(
+test.runIf(requires(!spawnSync('make', ['--version']).error, 'make')).for(['run', 'nested'])(
   'a Makefile that includes .env keeps the addresses of the run in `make %s`',
   async (target) => {
     const files = {

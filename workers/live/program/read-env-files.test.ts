@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { requiresPosix } from '../../../tests/support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../../../tests/support/temporary-files.ts'
 import { readEnvFiles } from './read-env-files.ts'
 
@@ -81,7 +82,7 @@ test('reads UTF-16, and the syntax of other loaders', () => {
   expect(readEnvFiles(createFolder({ '.env': text }))[0]!.variables).toEqual({ A: '1', B: '2' })
 })
 
-test.skipIf(process.platform === 'win32')('refuses a pipe and a huge file', () => {
+test.runIf(requiresPosix())('refuses a pipe and a huge file', () => {
   const folder = createFolder({})
   execFileSync('mkfifo', [path.join(folder, '.env')])
   expect(() => readEnvFiles(folder)).toThrow('.env is a named pipe')

@@ -1,8 +1,10 @@
 /** Verifies what is particular to a backend whose native stack is suspended. */
+
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { BackendReply } from '../../../app/simulation/postgres/wire/cluster-interface.ts'
 import { PgMessageWriter } from '../../../app/simulation/postgres/wire/message-writer.ts'
+import { requiresLinux } from '../../../tests/support/prerequisites.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
 import { assertCanSuspendStacks } from './native-stacks.ts'
 import { loadTestPostgresImage } from './test-fixtures.ts'
@@ -73,7 +75,7 @@ test.for([
   expect(finishWait()).toContain('caught 11')
 })
 
-test.runIf(process.platform === 'linux')('frees the stacks that a restore abandons', () => {
+test.runIf(requiresLinux())('frees the stacks that a restore abandons', () => {
   const countMappings = () => readFileSync('/proc/self/maps', 'utf8').split('\n').length
   const before = countMappings()
   for (let i = 0; i < 200; i++) {

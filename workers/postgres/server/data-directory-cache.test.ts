@@ -18,6 +18,7 @@ import {
   formatMachineInfoArg,
   parseMachineInfoArg,
 } from '../../../app/simulation/supervisor/machine-info.ts'
+import { requires, requiresPosix } from '../../../tests/support/prerequisites.ts'
 import { createTestFolder } from '../../../tests/support/temporary-files.ts'
 import {
   findCacheFolder,
@@ -59,7 +60,7 @@ test.each<[string, (data: string) => void]>([
   expectRecreated()
 })
 
-describe.skipIf(process.platform === 'win32')('ownership', () => {
+describe.runIf(requiresPosix())('ownership', () => {
   test('an entry that other users can write is recreated', () => {
     chmodSync(resolvePath('cache', 'template'), 0o777)
     expectRecreated()
@@ -72,10 +73,13 @@ describe.skipIf(process.platform === 'win32')('ownership', () => {
     expect(existsSync(resolvePath('elsewhere', 'data', 'file'))).toBe(true)
   })
 
-  test.runIf(process.getuid?.() === 0)('an entry of another user is recreated', () => {
-    chownSync(resolvePath('cache', 'template'), 65_534, 65_534)
-    expectRecreated()
-  })
+  test.runIf(requires(process.getuid?.() === 0, 'the user root'))(
+    'an entry of another user is recreated',
+    () => {
+      chownSync(resolvePath('cache', 'template'), 65_534, 65_534)
+      expectRecreated()
+    },
+  )
 
   test('a cache that other users can write is not used', () => {
     chmodSync(resolvePath('cache'), 0o777)

@@ -3,9 +3,10 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readMachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
+import { requiresPosix } from '../../../tests/support/prerequisites.ts'
 import { findRabbitMqPrograms } from './find-programs.ts'
 
-test.skipIf(process.platform === 'win32').each([
+test.runIf(requiresPosix()).each([
   ['the target of a link', 'real/rabbitmq-server', [], 'real/rabbitmq-server'],
   ['a wrapper under the name of its link', 'real/wrapper', [], 'bin/rabbitmq-server'],
   [

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
+import { requiresLinux } from '../../../../tests/support/prerequisites.ts'
 import { chooseProgramPort } from '../program-port.ts'
 import { AddressTraps } from './address-traps.ts'
 
@@ -43,7 +44,7 @@ test.for([
   expect([...traps.reached]).toEqual(['A_HOST', 'A_PORT'])
 })
 
-test.runIf(process.platform === 'linux')('an alias also takes the default port', async () => {
+test.runIf(requiresLinux())('an alias also takes the default port', async () => {
   const traps = createTraps()
   const own = createServer((socket) => socket.end('The server of the user'))
   await once(own.listen(await chooseProgramPort(), '127.0.0.1'), 'listening')
