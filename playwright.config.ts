@@ -1,6 +1,7 @@
 import { defineConfig } from '@playwright/test'
 import { hasSharedDisplay } from './tests/e2e/display.ts'
 import { missingDesktopReason } from './tests/e2e/electron.ts'
+import { waitTimeoutMs } from './tests/e2e/waits.ts'
 
 // `npm run shots` takes screenshots with the same app and fixtures, but makes no assertions.
 const isScreenshotRun = process.env.ORRERY_LOOKS !== undefined
@@ -15,12 +16,11 @@ export default defineConfig({
   outputDir: 'test-results',
   workers: isScreenshotRun || sharesDisplay ? 1 : 2,
   forbidOnly: true,
-  timeout: isScreenshotRun ? 600_000 : 300_000,
-  // Many assertions wait for a whole run, possibly on a slow machine.
-  expect: { timeout: 60_000 },
+  timeout: 900_000,
+  expect: { timeout: waitTimeoutMs, toPass: { timeout: waitTimeoutMs } },
   reporter: 'list',
   use: {
-    actionTimeout: 60_000,
+    actionTimeout: waitTimeoutMs,
     screenshot: isScreenshotRun ? 'off' : 'only-on-failure',
     // Animations would take CPU time that no assertion needs.
     contextOptions: isScreenshotRun ? {} : { reducedMotion: 'reduce' },

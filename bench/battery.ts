@@ -5,7 +5,7 @@ import type { Sample } from './suites.ts'
 
 export function measure(): Promise<Sample> {
   return withDesktopApp(async (app) => {
-    const { page, process: main } = await app.launch({ isCold: false })
+    const { page, process: main } = await app.launch()
     const play = page.locator('.figure-play[aria-label^=Play]')
     // The lab processes warm up while the figure plays for the first time.
     await page.waitForTimeout(15_000)

@@ -27,7 +27,7 @@ export async function withDesktopApp<T>(measure: (app: DesktopTestApp) => Promis
 /** Starts the app as a user does, so that its lab processes warm up, and waits for that. */
 export async function launchOnStartPage(app: DesktopTestApp): Promise<DesktopWindow> {
   // Playwright can wait forever if it attaches during the window's first navigation.
-  const window = await app.launch({ isCold: false, env: { ORRERY_BLANK_WINDOW: '1' } })
+  const window = await app.launch({ env: { ORRERY_BLANK_WINDOW: '1' } })
   await window.page.goto(uiUrl)
   await window.page.locator('main a').first().waitFor()
   await window.page.waitForTimeout(6_000)

@@ -22,7 +22,7 @@ export async function measure(): Promise<Sample> {
   const answers = await createAnswers(labs, 'extension')
   const sample = { 'grade-app': 0, 'grade-command': 0 }
   await withDesktopApp(async (app) => {
-    const { page } = await app.launch({ isCold: false })
+    const { page } = await app.launch()
     await page.locator('.figure-play').waitFor()
     for (const answer of answers)
       sample['grade-app'] += (await timeInApp(page, answer)) / labs.length

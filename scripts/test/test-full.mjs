@@ -103,7 +103,8 @@ async function runUnits() {
 if (!values.plan) {
   await runSteps([
     ...(shard.number === 1 && isComplete ? [...listStaticSteps(), unusedCodeStep] : []),
-    createBuildStep('app'),
+    // The window tests use the recorded runs, as an installed app does.
+    createBuildStep(waiting.some(({ kind }) => kind === 'specs') ? 'all' : 'app'),
     runUnits,
   ])
 }

@@ -94,7 +94,7 @@ export const createProgramStep =
     }
   }
 
-/** @param {'app' | 'workers'} target */
+/** @param {'workers' | 'app' | 'all'} target */
 export const createBuildStep = (target) =>
   createProgramStep('build', ['scripts/build.mjs', '--quiet', target])
 

@@ -12,7 +12,6 @@ function selectThemes(screenIndex: number) {
 }
 
 test('has no serious axe violations and no tiny text', async ({ orrery }) => {
-  test.slow()
   orrery.preferExplore({ 'workedThrough.transactional-outbox': true })
   const page = await orrery.open('#/labs')
   const panes = new AppPageObject(page)
@@ -130,7 +129,7 @@ test.describe('at 200% zoom', () => {
     await panes.pick('transactional-outbox')
     await panes.show('Code')
     // The editor shows the imports of order.ts or, after a run, the current line of shipping.ts.
-    await expect(panes.lines).toContainText(/getChannel|transaction/, { timeout: 60_000 })
+    await expect(panes.lines).toContainText(/getChannel|transaction/)
     await panes.show('Lesson')
     await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
     await expectNoClipping('Lesson')

@@ -12,7 +12,7 @@ test('the edited file stays in view after a check and after the trace', async ({
   await exercise.enter()
   await exercise.grade()
   await page.getByRole('button', { name: 'Show the values of the failed run' }).click()
-  await expect(app.code.locator('.mark-value').first()).toBeVisible({ timeout: 60_000 })
+  await expect(app.code.locator('.mark-value').first()).toBeVisible()
   await expect(selected).toHaveText('payment.ts')
   await page.getByRole('tab', { name: 'lib/saga.ts' }).click()
   await expect(selected).toBeInViewport({ ratio: 0.98 })

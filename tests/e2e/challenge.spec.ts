@@ -30,7 +30,6 @@ const overloaded = solution
   .replace('=> (await db.query(sql', `=> (await work(${workMs}), await db.query(sql`)
 
 test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
-  test.slow()
   // A challenge has its own layout, whichever one the labs open in.
   orrery.preferExplore({ lastLab: 'indexing', opensInExplore: false, lessonInExplore: false })
   // An earlier release recorded this pass. It moves to the bank, so that the shortener is new.
@@ -53,7 +52,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
   const submit = async (verdict: string) => {
     await button('Check').click()
     await expect(brief.getByRole('progressbar')).toBeVisible()
-    await expect(brief.getByRole('heading', { name: verdict })).toBeVisible({ timeout: 240_000 })
+    await expect(brief.getByRole('heading', { name: verdict })).toBeVisible()
   }
   const form = page.getByRole('dialog', { name: /^Settings of/ })
   const showStage = async (name: RegExp) => {
@@ -137,7 +136,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(map).toContainText(/api (gets|is).*\d+ waiting/)
     await brief.getByText('What used api').click()
     await button(/^Show the start of the overload/).click()
-    await expect(map).toContainText('Not met:', { timeout: 120_000 })
+    await expect(map).toContainText('Not met:')
     const { overload } = JSON.parse(readFileSync(records, 'utf8').trim().split('\n').at(-1)!)
     await expect.poll(async () => (await app.event()).at).toBe(overload.moment.event)
     await expect(map).not.toContainText(/configure|\buser\b/)

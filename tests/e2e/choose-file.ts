@@ -43,7 +43,7 @@ async function repeatUntilOpen<T>(openChooser: OpenChooser, opened: Promise<T>):
   await expect(async () => {
     await openChooser()
     await awaitWithinSeconds(10, 'no file chooser opened', opened)
-  }).toPass({ timeout: 120_000 })
+  }).toPass()
   return opened
 }
 

@@ -14,7 +14,7 @@ test('applies a suggested edit and switches between the two runs', async ({ orre
   const panes = new AppPageObject(page)
   const outcome = page.getByRole('region', { name: 'What the change did' })
   const caption = panes.bar.locator('figcaption')
-  await expect(caption).toBeVisible({ timeout: 60_000 })
+  await expect(caption).toBeVisible()
   await panes.note
     .getByRole('button', { name: /^Show the answer/ })
     .first()
@@ -41,7 +41,7 @@ test('a typed suggestion runs in its own scenario', async ({ orrery }) => {
   const page = await orrery.open('#two-phase-commit', { viewport })
   const { bar, note } = new AppPageObject(page)
   const caption = bar.locator('figcaption')
-  await expect(caption).toBeVisible({ timeout: 60_000 })
+  await expect(caption).toBeVisible()
   const edit = note.getByRole('button', { name: 'Edit and run' }).first()
   if (!(await edit.isVisible()))
     await note
@@ -49,11 +49,11 @@ test('a typed suggestion runs in its own scenario', async ({ orrery }) => {
       .first()
       .click()
   await note.getByText('sends the decision').first().click()
-  await expect(caption).toContainText('In the second phase', { timeout: 60_000 })
+  await expect(caption).toContainText('In the second phase')
   // A real click could scroll the lesson to another paragraph.
   await edit.dispatchEvent('click')
   await bar.getByRole('button', { name: 'Write it' }).click()
-  await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1, { timeout: 60_000 })
+  await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
   await page.keyboard.insertText("const status = 'committed'; console.log(status) // ")
   await page.keyboard.press('ControlOrMeta+Enter')
   await bar.getByRole('tab', { name: /^Output \d/ }).click()
@@ -82,26 +82,20 @@ test('explains an exception, shows the output, and draws the repaired system', a
 
   await exercise.typeAnswer(createGateway('arrivedMs'))
   expect(await exercise.grade()).toMatch(/^ReferenceError: arrivedMs is not defined.*line \d+/s)
-  await expect(result.getByRole('region', { name: 'Output' })).toContainText('received', {
-    timeout: 60_000,
-  })
-  await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('const arrivedMs', {
-    timeout: 60_000,
-  })
+  await expect(result.getByRole('region', { name: 'Output' })).toContainText('received')
+  await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('const arrivedMs')
   expect(await exercise.listMarks()).toHaveLength(1)
   await page.getByRole('button', { name: 'Check my solution' }).press('ControlOrMeta+z')
   await expect(exercise.task).toBeVisible()
 
   await exercise.typeAnswer(`${gateway}console.log('looping'); for (;;);`)
   expect(await exercise.grade()).toContain('infinite loop')
-  await expect(result.getByRole('region', { name: 'Output' })).toContainText('looping', {
-    timeout: 60_000,
-  })
+  await expect(result.getByRole('region', { name: 'Output' })).toContainText('looping')
 
   await exercise.typeAnswer(`${createGateway('const arrivedMs')}Promise.resolve()`)
   await page.keyboard.press('ControlOrMeta+Enter')
   const repaired = page.getByRole('region', { name: 'Repaired system' })
-  await expect(repaired.locator('figcaption')).toContainText(/your code/i, { timeout: 60_000 })
+  await expect(repaired.locator('figcaption')).toContainText(/your code/i)
   await expect(repaired.getByRole('slider')).not.toHaveValue('0')
   await expect(result.getByRole('region', { name: 'Output' })).toContainText('received')
   await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('is not awaited')
@@ -119,5 +113,5 @@ test('a warm-up also shows the values of a line that should have been removed', 
   await page.keyboard.press('End')
   await page.keyboard.insertText('\nchannel.ack(message)')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(panes.lines).toContainText(/(ack\(\{.*){2}/, { timeout: 60_000 })
+  await expect(panes.lines).toContainText(/(ack\(\{.*){2}/)
 })

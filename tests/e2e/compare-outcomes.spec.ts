@@ -19,9 +19,7 @@ test('opens on outcomes, folds timers, pairs the charts, and ends with a button'
 
   await test.step('the outcomes come first', async () => {
     const table = (name: string) => view.getByRole('table', { name })
-    await expect(table('Requirements of both runs')).toContainText(/failed.*passed/, {
-      timeout: 90_000,
-    })
+    await expect(table('Requirements of both runs')).toContainText(/failed.*passed/)
     await expect(table('Errors')).toContainText('Failed client requests')
     await expect(table('Client latency')).toContainText(/P50.*ms.*P95.*ms.*P99.*ms/)
     await expect(table('Lab metrics')).toContainText('shard 5')

@@ -24,7 +24,7 @@ test('shows where edited code diverges from the pattern and compares the metrics
   const view = page.getByRole('region', { name: 'Comparison' })
   await expect(view).toContainText('Choose what to compare the current run with')
   await view.locator('.compare-choices [data-variant=pattern]').click()
-  await view.getByRole('button', { name: 'Events', exact: true }).click({ timeout: 90_000 })
+  await view.getByRole('button', { name: 'Events', exact: true }).click()
   await expect(view).toContainText(/The runs diverge at event \d+/)
 
   // The statement exists only in run A, and the timeline moves to it.

@@ -13,7 +13,7 @@ test('evaluates comparisons on request and opens one of their runs', async ({ or
   const { checks } = panes
   await checks.getByRole('button', { name: 'run comparisons' }).click()
   const claim = checks.getByRole('listitem').filter({ hasText: 'a third of the calls' })
-  await expect(claim).toContainText('phone 3', { timeout: 60_000 })
+  await expect(claim).toContainText('phone 3')
   await expect(claim).toContainText('gateway 1')
 
   await claim.getByRole('button', { name: 'open phone' }).click()

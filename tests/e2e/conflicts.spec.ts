@@ -109,9 +109,7 @@ test('conflicts: a custom lab follows an external editor', async ({ orrery }) =>
   }
   await panes.chooseInLabMenu('Sources')
   await page.getByRole('button', { name: 'Copy this lab to customize it' }).click()
-  await expect(page.getByRole('heading', { name: / \(copy\)$/, level: 1 })).toBeVisible({
-    timeout: 90_000,
-  })
+  await expect(page.getByRole('heading', { name: / \(copy\)$/, level: 1 })).toBeVisible()
   await panes.variant('pattern')
 
   prepend('services/shop.ts', '// AAA')

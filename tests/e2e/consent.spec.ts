@@ -9,7 +9,6 @@ import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot, type OrreryTestApp } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
-const longTimeout = { timeout: 60_000 }
 const marker = '// written by somebody else'
 const retry = path.join(e2eRepositoryRoot, 'patterns', 'retry')
 const readShipped = (file: string): string => readFileSync(path.join(retry, file), 'utf8')
@@ -63,8 +62,8 @@ test('consent: a replay with code is view-only until its code is approved', asyn
 
   await test.step('the panes show the recorded events', async () => {
     await open()
-    await expect(bar).toContainText('can do anything that your own programs can do', longTimeout)
-    await expect(status).toHaveText('Original run, as recorded', longTimeout)
+    await expect(bar).toContainText('can do anything that your own programs can do')
+    await expect(status).toHaveText('Original run, as recorded')
     await expect.poll(async () => (await panes.event()).of).toBe(events)
     await expect(page.locator('.checks > li').first()).toBeVisible()
     await panes.dragTo(0.4)
@@ -93,7 +92,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await page.keyboard.press('Tab')
     await expect(dialog.getByRole('button', { name: 'Run their code' })).toBeFocused()
     await page.keyboard.press('Enter')
-    await expect(status).toHaveText('replayed: identical', longTimeout)
+    await expect(status).toHaveText('replayed: identical')
     await expect(bar).toHaveCount(0)
   })
 
@@ -102,7 +101,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     const next = new AppPageObject(await orrery.open('#retry'))
     await next.waitForLab()
     await next.chooseFile(file, () => next.page.keyboard.press('ControlOrMeta+O'))
-    await expect(getReplayStatus(next.page)).toHaveText('replayed: identical', longTimeout)
+    await expect(getReplayStatus(next.page)).toHaveText('replayed: identical')
   })
 })
 
@@ -182,7 +181,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await bar.getByRole('button', { name: 'Run their code' }).click()
     await page.getByRole('button', { name: 'Show the run' }).click()
     await page.getByRole('button', { name: 'Code', exact: true }).click()
-    await expect(panes.bar.getByText('Replay', { exact: true })).toBeVisible(longTimeout)
+    await expect(panes.bar.getByText('Replay', { exact: true })).toBeVisible()
   })
 })
 

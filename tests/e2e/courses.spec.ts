@@ -84,5 +84,5 @@ test('keeps an answer if the learner leaves before it is evaluated', async ({ or
 
   const reopened = await orrery.open(`${chapter}?section=asynchronous-operations`)
   const question = reopened.locator('.course-note.current .question.judged')
-  await expect(question.getByRole('status')).toContainText('Correct', { timeout: 60_000 })
+  await expect(question.getByRole('status')).toContainText('Correct')
 })

@@ -44,13 +44,10 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({ 
   const text = (file: string) => readFileSync(path.join(labs, 'my-retry', file), 'utf8')
 
   await test.step('the copy opens, and its definition is editable', async () => {
-    await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Retry', {
-      timeout: 90_000,
-    })
+    await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Retry')
     await panes.chooseInLabMenu('Copy this lab')
     const title = page.getByRole('heading', { name: 'Retry (copy)', level: 1 })
-    // The copy must be evaluated first, and on the first start so must all other labs.
-    await expect(title).toBeVisible({ timeout: 90_000 })
+    await expect(title).toBeVisible()
     await panes.variant('mine')
     await panes.showFile('lab.ts')
     const scenario = (await page.getByRole('button', { name: /^Scenario: / }).textContent()) ?? ''

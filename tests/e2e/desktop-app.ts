@@ -19,9 +19,11 @@ import {
   type StartOptions,
 } from './orrery.ts'
 import { TestProcess } from './test-process.ts'
+import { waitTimeoutMs } from './waits.ts'
 
 export const uiUrl = 'app://orrery/index.html'
-const timeoutMs = 60_000
+/** Unlike `about:blank`, this page keeps the process in which the UI's code is already compiled. */
+export const emptyPageUrl = 'app://orrery/LICENSE.txt'
 
 export interface LaunchOptions extends StartOptions {
   /** The arguments that follow `--data FOLDER`. */
@@ -70,18 +72,22 @@ export class DesktopTestApp extends OrreryTestApp {
     return this.#window
   }
 
+  get isRunning(): boolean {
+    return this.#window?.process.isRunning ?? false
+  }
+
   /** The output of all processes that the test has started. */
   get output(): string {
     return this.#processes.map(({ output }) => output).join('\n')
   }
 
   async open(address = '', options: LaunchOptions & PageOptions = {}): Promise<Page> {
-    const isRunning = this.#window?.process.isRunning
+    const { isRunning } = this
     if (!isRunning)
       await this.launch({ ...options, env: { ...options.env, ORRERY_BLANK_WINDOW: '1' } })
     const { page } = this.window
     // Otherwise, a URL that differs only in its fragment would not load the UI again.
-    if (page.url() !== 'about:blank') await page.goto('about:blank')
+    if (page.url().startsWith(uiUrl)) await page.goto(emptyPageUrl)
     await preparePage(page, isRunning ? options : { ...this.#settings.page, ...options })
     await page.goto(`${uiUrl}${address}`)
     return page
@@ -93,7 +99,7 @@ export class DesktopTestApp extends OrreryTestApp {
     const { process, context, main } = isPackaged
       ? await this.#connectToPackagedApp(options)
       : await this.#launchElectron(options)
-    context.setDefaultTimeout(timeoutMs)
+    context.setDefaultTimeout(waitTimeoutMs)
     const page = context.pages()[0] ?? (await context.waitForEvent('page'))
     this.#window = new DesktopWindow(page, process, main)
     await this.#settings.monitor(context)
@@ -129,7 +135,7 @@ export class DesktopTestApp extends OrreryTestApp {
       chromiumSandbox: true,
       colorScheme: null,
       locale: this.#settings.locale,
-      timeout: timeoutMs,
+      timeout: waitTimeoutMs,
     })
     const process = new TestProcess(main.process())
     this.#processes.push(process)
@@ -149,8 +155,8 @@ export class DesktopTestApp extends OrreryTestApp {
       const response = await fetch(`http://${new URL(endpoint).host}/json/list`)
       return ((await response.json()) as { title: string }[]).map(({ title }) => title).join()
     }
-    await expect.poll(listTitles, { timeout: timeoutMs }).toContain('Orrery')
-    const browser = await chromium.connectOverCDP(endpoint, { timeout: timeoutMs })
+    await expect.poll(listTitles, { timeout: waitTimeoutMs }).toContain('Orrery')
+    const browser = await chromium.connectOverCDP(endpoint, { timeout: waitTimeoutMs })
     return { process, context: browser.contexts()[0]!, main: null }
   }
 

@@ -19,7 +19,6 @@ const navigationItems = [
 const editorItems = ['undo', 'redo', 'select-all', 'format']
 
 test('every menu item works without an error', async ({ orrery }) => {
-  test.slow()
   orrery.preferExplore()
   const page = await orrery.open('#retry')
   const desktop = orrery.window

@@ -1,6 +1,6 @@
 /** Tests that a lesson loads its diagram and describes it in the UI language. */
 import { copyLabWithFixtureLesson } from './copy-lab.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest as test } from './fixtures.ts'
 
 test.use({ locale: 'de-DE', viewport: { width: 1440, height: 900 } })
 

@@ -154,7 +154,7 @@ test('an outage reveals a swallowed error that no scenario causes', async ({ orr
   await page.keyboard.insertText('.catch(log)')
   await panes.run()
   const outcome = page.getByRole('region', { name: 'What the change did' })
-  await expect(outcome).toContainText(/Fails in “.*an outage of collector”/, { timeout: 60_000 })
+  await expect(outcome).toContainText(/Fails in “.*an outage of collector”/)
   await outcome.getByRole('button', { name: 'Show it' }).click()
   await expect(outcome).toContainText('Now fails:')
 })

@@ -1,5 +1,7 @@
 /** Preloaded into the main process of the unpackaged desktop app. */
-const { app, utilityProcess } = require('electron')
+const { registerHooks } = require('node:module')
+const { pathToFileURL } = require('node:url')
+const { app } = require('electron')
 require('./outgoing.cjs')
 
 // The app expects its folder as the first argument, so the switches of the tests are removed.
@@ -9,9 +11,17 @@ const codeCacheFolder = process.env.ORRERY_CODE_CACHE
 if (codeCacheFolder)
   app.on('session-created', (session) => session.setCodeCachePath(codeCacheFolder))
 
-if (process.env.ORRERY_COLD) {
-  const { fork } = utilityProcess
-  utilityProcess.fork = (program, args = [], options) => fork(program, ['--cold', ...args], options)
+if (process.env.ORRERY_REPLACEABLE_BACKEND) {
+  const hooks = registerHooks({
+    resolve(specifier, context, resolveNext) {
+      const resolved = resolveNext(specifier, context)
+      if (!specifier.includes('/start-backend-')) return resolved
+      hooks.deregister()
+      const url = pathToFileURL(require.resolve('./replaceable-backend.mjs'))
+      url.searchParams.set('original', resolved.url)
+      return { ...resolved, url: url.href }
+    },
+  })
 }
 
 // The test loads the UI after it has set up the page, which saves loading it twice.

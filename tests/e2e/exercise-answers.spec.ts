@@ -15,7 +15,6 @@ const freePlay = createShop(chargeOrder, '// Free play.')
 const solution = createShop(chargeOrder, "import './lib/extra' // My answer.")
 
 test('the user solves one exercise, and the others keep their own code', async ({ orrery }) => {
-  test.slow()
   const getPath = (name: string) => path.join(orrery.dataFolder, name)
   const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
     `labs/payment/${name}`,
@@ -60,14 +59,14 @@ test('the user solves one exercise, and the others keep their own code', async (
   await test.step('a failure under a fault shows values and blames no line', async () => {
     await first.typeAnswer(createShop(chargeLater), 'shop.ts')
     expect(await first.grade()).toContain('Shop crashes at')
-    await expect(app.code.locator('.mark-value').first()).toBeVisible({ timeout: 60_000 })
+    await expect(app.code.locator('.mark-value').first()).toBeVisible()
     await expect(app.code.locator('.mark-line.fail')).toHaveCount(0)
     expect(await first.listMarks()).toEqual(['Held so far', 'Not met', 'Held so far'])
   })
 
   await test.step('an answer with a new module is type-checked, compared, and graded', async () => {
     await first.typeAnswer(`${solution}import { missing } from './lib/notes'\n`)
-    await expect(app.code).toContainText("has no exported member 'missing'", { timeout: 60_000 })
+    await expect(app.code).toContainText("has no exported member 'missing'")
     await chooseAction('New file…')
     await page.getByRole('textbox', { name: 'Path' }).fill('lib/extra.ts')
     await page.keyboard.press('Enter')
@@ -82,7 +81,7 @@ test('the user solves one exercise, and the others keep their own code', async (
 
   await test.step('a reload keeps the answer open', async () => {
     await page.reload()
-    await expect(first.task).toBeVisible({ timeout: 60_000 })
+    await expect(first.task).toBeVisible()
     await app.expectCode('// My answer.')
   })
 

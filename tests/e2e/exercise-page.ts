@@ -22,22 +22,20 @@ export class ExercisePageObject {
     const { page, lines } = this.#app
     // An incident has no tabs of a lab.
     const solve = page.getByRole('tab', { name: 'Solve' })
-    await expect(this.task.or(solve).first()).toBeVisible({ timeout: 60_000 })
+    await expect(this.task.or(solve).first()).toBeVisible()
     if (!(await this.task.isVisible())) await solve.click()
-    await expect(page.locator('[data-exercise]')).toBeVisible({ timeout: 60_000 })
+    await expect(page.locator('[data-exercise]')).toBeVisible()
     for (const name of ['Next exercise', 'Previous exercise']) {
       const button = page.getByRole('button', { name })
       while (!(await this.task.isVisible()) && (await button.isEnabled())) await button.click()
     }
     // The editor moves to the line to change when the size of the solution appears.
-    await expect(this.task.getByRole('navigation')).toContainText(/line|solved|incident/i, {
-      timeout: 60_000,
-    })
+    await expect(this.task.getByRole('navigation')).toContainText(/line|solved|incident/i)
     // An incident opens on its charts.
     const incidentViews = page.getByRole('tablist', { name: 'Views of the incident' })
     if (await incidentViews.isVisible())
       await incidentViews.getByRole('tab', { name: 'Code' }).click()
-    await expect(lines).not.toBeEmpty({ timeout: 60_000 })
+    await expect(lines).not.toBeEmpty()
   }
 
   /** Replaces the text of `file`, or of the open file, and waits until it is saved. */
@@ -47,11 +45,11 @@ export class ExercisePageObject {
   }
 
   /** Chooses "Check my solution" and returns the result. A pass starts with "Solved". */
-  async grade(timeoutMs = 240_000): Promise<string> {
+  async grade(): Promise<string> {
     const button = this.#app.page.getByRole('button', { name: 'Check my solution' })
     await button.press('Enter')
     // The button has another name during grading.
-    await expect(button).toBeVisible({ timeout: timeoutMs })
+    await expect(button).toBeVisible()
     return this.result.innerText()
   }
 

@@ -36,7 +36,7 @@ test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, asy
   await test.step('a failure says what happened and leaves room for the code', async () => {
     await panes.replaceCode(tooEarly)
     await page.keyboard.press('ControlOrMeta+Enter')
-    await expect(result).toContainText('0 events were published for it', { timeout: 90_000 })
+    await expect(result).toContainText('0 events were published for it')
     await expect(result).toContainText(/Scenario: .*order crashes/i)
     expect(await exercise.listMarks()).toContain('Not met')
     expect(await exercise.listMarks()).toContain('Not checked')
@@ -48,7 +48,7 @@ test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, asy
   await test.step('the failing run opens in the figure and then in Explore', async () => {
     await press('Figure')
     const moment = page.getByRole('region', { name: 'Failing run' })
-    await expect(moment.locator('figcaption')).toBeVisible({ timeout: 60_000 })
+    await expect(moment.locator('figcaption')).toBeVisible()
     await press('Open in Explore')
     await expect(page.locator('.playback-and-status')).toContainText('Not met')
     const { at, of } = await panes.event()

@@ -13,6 +13,7 @@ import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
+import { waitTimeoutMs } from './waits.ts'
 
 const viewport = { width: 1280, height: 720 }
 const folder = path.join(e2eRepositoryRoot, 'patterns')
@@ -49,7 +50,7 @@ async function openExperiment(page: Page, title: string, name: string): Promise<
 
 test('every solution is done, whatever was written before it', async ({ orrery }) => {
   const experiments = listExperiments()
-  test.setTimeout(experiments.length * 90_000)
+  test.setTimeout(experiments.length * waitTimeoutMs)
   const page = await orrery.open('#/', { viewport })
   const verdict = page.locator('.result-verdict')
   for (const { address, title, solution } of experiments) {
@@ -167,7 +168,7 @@ test('a draft and a pass of 0.10.0 open and count after the task has changed', a
   await openExperiment(page, 'The dual-write problem', 'Write it')
   await expect(page.locator('.course-note.current')).toContainText('Solved')
   await panes.expectCode('Replace these two placeholders')
-  await expect(page.locator('.result-verdict')).toHaveText(/^Done/, { timeout: 120_000 })
+  await expect(page.locator('.result-verdict')).toHaveText(/^Done/)
 
   await page.locator('.excerpt-head').getByRole('button', { name: 'Reset' }).click()
   await panes.expectCode('Shipping never hears of this order')
@@ -230,7 +231,6 @@ test('an answer that fails in another scenario is not done', async ({ orrery }) 
 })
 
 test('an answer with a race is not done, and a pass says what was tried', async ({ orrery }) => {
-  test.slow()
   const address = '#/courses/large-scale-systems/availability?section=failure-detection'
   const page = await orrery.open(address, { viewport })
   const verdict = page.locator('.result-verdict')
@@ -241,7 +241,7 @@ test('an answer with a race is not done, and a pass says what was tried', async 
     await panes.pasteFile(`${code}// ${title}`)
     await expect(panes.lines).toContainText(title)
     await page.keyboard.press('ControlOrMeta+Enter')
-    await expect(verdict).toContainText(shown, { timeout: 240_000 })
+    await expect(verdict).toContainText(shown)
   }
   await openExperiment(page, 'Failure detection', 'Write it')
 

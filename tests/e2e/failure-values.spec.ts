@@ -10,7 +10,6 @@ const shipped = readFileSync(
   path.join(e2eRepositoryRoot, 'patterns/rate-limiting/services/lib/token-bucket.ts'),
   'utf8',
 )
-const slow = { timeout: 60_000 }
 
 test('a wrong answer shows its values, executions, and variables', async ({ orrery }) => {
   const page = await orrery.open('#rate-limiting?layout=solve', {
@@ -33,23 +32,23 @@ test('a wrong answer shows its values, executions, and variables', async ({ orre
   await test.step('a warm-up shows the values of unchanged lines only on request', async () => {
     await exercise.grade()
     const show = page.getByRole('button', { name: 'Show the values of the failed run' })
-    await expect(show).toBeVisible(slow)
+    await expect(show).toBeVisible()
     await expect(values.or(executions)).toHaveCount(0)
     await show.click()
-    await expect(values.filter({ hasText: 'nowMs =' }).first()).toBeVisible(slow)
+    await expect(values.filter({ hasText: 'nowMs =' }).first()).toBeVisible()
   })
 
   await test.step('the changed line shows its operands without a click', async () => {
     await submit('return Math.min(limit,')
-    await expect(values.filter({ hasText: 'min(50,' })).toBeInViewport({ ...slow, ratio: 1 })
+    await expect(values.filter({ hasText: 'min(50,' })).toBeInViewport({ ratio: 1 })
     await expect(executions).toContainText(/line 13.*the 6 requests that this requirement counts/)
     await expect(executions.getByRole('option', { selected: true })).toContainText('5.013')
-    await expect(page.getByRole('region', { name: 'Variables' })).toContainText(/burst\s*5/, slow)
+    await expect(page.getByRole('region', { name: 'Variables' })).toContainText(/burst\s*5/)
   })
 
   await test.step('a variable, a line number, and the keys lead to more values', async () => {
     await app.lines.locator('.view-line', { hasText: 'Math.min(limit' }).getByText('limit').hover()
-    await expect(page.locator('.monaco-hover:visible')).toContainText('limit = 50', slow)
+    await expect(page.locator('.monaco-hover:visible')).toContainText('limit = 50')
     await page.keyboard.press('Escape')
     await app.code.locator('.line-numbers', { hasText: /^11$/ }).click()
     await expect(executions).toContainText('line 11')
@@ -66,10 +65,7 @@ test('a wrong answer shows its values, executions, and variables', async ({ orre
 
   await test.step('an exception is shown at its line, and the next line is dimmed', async () => {
     await submit('bucket.last.ms = nowMs\nreturn Math.min(burst,')
-    await expect(app.code.locator('.mark-value.fail').first()).toContainText(
-      'throws TypeError',
-      slow,
-    )
+    await expect(app.code.locator('.mark-value.fail').first()).toContainText('throws TypeError')
     await expect(
       app.code.locator('.mark-unexecuted', { hasText: 'tokensPerMs' }).first(),
     ).toBeVisible()
@@ -77,7 +73,7 @@ test('a wrong answer shows its values, executions, and variables', async ({ orre
 
   await test.step('an infinite loop shows its condition', async () => {
     await submit('while (burst < limit) nowMs++\nreturn Math.min(burst,')
-    await expect(values.filter({ hasText: '5 < 50 is true' })).toBeVisible({ timeout: 120_000 })
+    await expect(values.filter({ hasText: '5 < 50 is true' })).toBeVisible()
   })
 })
 
@@ -87,8 +83,8 @@ test('the failing line stays in view when the values open below it', async ({ or
   })
   const app = new AppPageObject(page)
   await new ExercisePageObject(app, 'repair-the-relay').grade()
-  await page.getByRole('button', { name: 'Show the values of the failed run' }).click(slow)
-  await expect(page.getByRole('region', { name: 'Variables' })).toContainText('sequence', slow)
+  await page.getByRole('button', { name: 'Show the values of the failed run' }).click()
+  await expect(page.getByRole('region', { name: 'Variables' })).toContainText('sequence')
   await expect(app.lines.locator('.view-line', { hasText: /await\s+publish/ })).toBeInViewport({
     ratio: 1,
   })

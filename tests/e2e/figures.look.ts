@@ -13,7 +13,7 @@ const warmRuns = 10
 test('measures UI response times', async ({ page, orrery }) => {
   orrery.preferExplore()
   const panes = new AppPageObject(page)
-  await page.goto(`${await orrery.start({ isCold: false })}#${lab}`)
+  await page.goto(`${await orrery.start()}#${lab}`)
   await awaitWithinSeconds(30, 'the lab did not open with its first run', panes.waitForLab())
 
   const points: number[] = []

@@ -1,8 +1,22 @@
 /** Tests the full-text search, including keyboard use, terms, and suggestions. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import type { Page } from '@playwright/test'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
+
+/** A lesson highlights a result for only two seconds, which polling can miss on a busy machine. */
+async function watchHighlight(page: Page): Promise<() => Promise<string>> {
+  const last = await page.evaluateHandle(() => {
+    const seen = { text: '' }
+    new MutationObserver(() => {
+      const found = document.querySelector('[data-pane=note] article .found')
+      seen.text = found?.textContent ?? seen.text
+    }).observe(document, { attributeFilter: ['class'], childList: true, subtree: true })
+    return seen
+  })
+  return () => last.evaluate(({ text }) => text)
+}
 
 test('opens each search result at its location from any page', async ({ orrery }) => {
   orrery.preferExplore()
@@ -24,12 +38,11 @@ test('opens each search result at its location from any page', async ({ orrery }
   await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { name: 'Circuit breaker', level: 1 })).toBeVisible()
 
+  const readHighlight = await watchHighlight(page)
   await search('stripe idempotency-key')
   await expect(first).toContainText('Stripe accepts an Idempotency-Key')
   await page.keyboard.press('Enter')
-  const highlight = page.getByRole('article', { name: 'Lesson' }).locator('.found')
-  await expect(highlight).toContainText('Stripe')
-  // The highlight disappears after two seconds.
+  await expect.poll(readHighlight).toContain('Stripe')
   await expect(page.getByRole('article').getByText('accepts an Idempotency-Key')).toBeInViewport()
 
   await search('mira tuesday')
@@ -69,17 +82,18 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
     expect(await findAxeViolations(page, { within: '.palette' })).toEqual([])
   }
 
+  const readHighlight = await watchHighlight(page)
   await search('hot partition')
   await expect(first).toContainText('A hot spot is')
   await page.keyboard.press('Enter')
   const lesson = page.getByRole('article', { name: 'Lesson' })
-  await expect(lesson.locator('.found')).toContainText('hot spot')
+  await expect.poll(readHighlight).toContain('hot spot')
   await expect(lesson.getByText('hot spot').locator('visible=true').first()).toBeInViewport()
 
   // This sentence answers the lesson's first prediction. Quotes exclude the related labs.
   const spoiler = '"hash values have the same remainder"'
   await search(spoiler)
-  await expect(dialog).toContainText('Nothing matches', { timeout: 60_000 })
+  await expect(dialog).toContainText('Nothing matches')
   await page.keyboard.press('Escape')
   await lesson.getByRole('button', { name: /About a fifth/ }).click()
   await search(spoiler)

@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { launchSheetBrowser } from '../figures/figure-sheet.ts'
 import { AnimationRecorder } from './animation-recorder.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -26,7 +26,7 @@ test('keeps a run across a restart and replays it identically', async ({ orrery 
   expect(await findClippedElements(page)).toEqual([])
   await run.click()
   const replay = page.locator('.replay-line')
-  await expect(replay).toContainText('identical', { timeout: 60_000 })
+  await expect(replay).toContainText('identical')
   await expect(page.getByRole('button', { name: 'Variant to run: replay' })).toBeVisible()
 
   await page.keyboard.press('b')
@@ -39,6 +39,6 @@ test('keeps a run across a restart and replays it identically', async ({ orrery 
   await page.keyboard.press('b')
   const earlier = history.getByRole('region', { name: 'Earlier' })
   await earlier.getByRole('button').first().click()
-  await expect(replay).toContainText('identical', { timeout: 60_000 })
+  await expect(replay).toContainText('identical')
   await expect(earlier).toHaveCount(0)
 })

@@ -9,7 +9,6 @@ import { AppPageObject } from './panes.ts'
 test.use({ viewport: { width: 1440, height: 900 } })
 
 test('leads along the path and resumes each lab, also after an import', async ({ orrery }) => {
-  test.slow()
   mkdirSync(orrery.dataFolder, { recursive: true })
   const write = (name: string, data: object) =>
     writeFileSync(path.join(orrery.dataFolder, name), `${JSON.stringify(data)}\n`)

@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
 import { expect, test } from './fixtures.ts'
@@ -46,7 +47,7 @@ test('stays responsive with runaway code, and Stop always works', async ({ orrer
       await expect(stop).toBeVisible()
       // Wait until the run ends or has produced enough events to put load on the UI.
       const isEnough = async () => (await run.isVisible()) || (await panes.event()).of > maxEvents
-      await expect.poll(isEnough, { timeout: 90_000 }).toBe(true)
+      await expect.poll(isEnough).toBe(true)
       await page.keyboard.press('ControlOrMeta+Shift+Enter')
       await expect(run).toBeVisible()
       const stalledMs = await longestFrame(page)

@@ -23,7 +23,7 @@ test('a learner investigates an incident, repairs it, and reads the debrief', as
     await expect(listed).toContainText(/Easy · Published outage.*Idempotency/)
     await listed.getByRole('link', { name: symptom }).click()
     const overview = page.getByRole('region', { name: 'Overview' })
-    await expect(overview).toContainText('failed, the first at', { timeout: 60_000 })
+    await expect(overview).toContainText('failed, the first at')
     await page.getByRole('button', { name: 'More charts' }).click()
     await expect(page.locator('[data-chart=orders-and-shipments]')).toBeInViewport()
     await expect(page.locator('body')).not.toContainText(spoilers)
@@ -122,7 +122,7 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
   const expectSecret = () => expect(page.locator('body')).not.toContainText(/clock/i)
   // Until the whole run has arrived, the headline describes a part of it.
   const outage = '71 of 97 requests from clients failed, the first at 1.18 s.'
-  await expect(headline).toHaveText(outage, { timeout: 60_000 })
+  await expect(headline).toHaveText(outage)
   await expect(button('Your repair')).toBeDisabled()
   await expectSecret()
 
@@ -158,7 +158,7 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
     await field.fill("select count(*) from events where kind in ('skew', 'unknown')")
     await field.press('ControlOrMeta+Enter')
     const count = page.getByRole('region', { name: 'Query result' }).locator('tbody td')
-    await expect(count).toHaveText('0', { timeout: 60_000 })
+    await expect(count).toHaveText('0')
     await button('SQL').click()
   })
 
@@ -190,7 +190,7 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
     await showView('Overview')
     await button('Your repair').click()
     await expect(page.getByRole('status').getByText('The run is in progress.')).toBeVisible()
-    await expect(headline).toHaveText('The run stopped early.', { timeout: 60_000 })
+    await expect(headline).toHaveText('The run stopped early.')
     await button('The outage').click()
   })
 

@@ -9,7 +9,6 @@ test.use({ viewport: { width: 1280, height: 720 } })
 test('a guided interview survives a restart and its clock, and reports mistakes', async ({
   orrery,
 }) => {
-  test.slow()
   const ownBoard = path.join(orrery.dataFolder, 'boards/url-shortener/board.json')
   cpSync('resources/challenges/url-shortener/whiteboard/stage-3.json', ownBoard)
   const ownText = readFileSync(ownBoard, 'utf8')
@@ -65,7 +64,7 @@ test('a guided interview survives a restart and its clock, and reports mistakes'
     await expect(region('Architecture')).toContainText('$50 of $60')
     await click('Check')
     const verdict = page.getByRole('heading', { name: 'Stage 1 failed' })
-    await expect(verdict).toBeVisible({ timeout: 240_000 })
+    await expect(verdict).toBeVisible()
     await click('Ask for a hint')
     await expect(page.getByRole('tabpanel')).toContainText('The hints cover the whole stage')
     await click('Move on')
@@ -119,7 +118,6 @@ test('a guided interview survives a restart and its clock, and reports mistakes'
 })
 
 test('a rehearsal of the plan starts empty, and asks before it explains', async ({ orrery }) => {
-  test.slow()
   let page = await orrery.open('#/path')
   const click = (name: string | RegExp, role: 'button' | 'link' | 'radio' | 'tab' = 'button') =>
     page.getByRole(role, { name }).first().click()
@@ -127,7 +125,7 @@ test('a rehearsal of the plan starts empty, and asks before it explains', async 
   const expectAccessible = async () => expect.soft(await findAxeViolations(page)).toEqual([])
   const present = async (question: string) => {
     await click('Present')
-    await expect(page.getByRole('textbox', { name: question })).toBeFocused({ timeout: 240_000 })
+    await expect(page.getByRole('textbox', { name: question })).toBeFocused()
   }
   const chooseCounting = async (current: string, next: string) => {
     await click(current)

@@ -1,7 +1,7 @@
 /** Tests switching the UI language, saving the choice, and setting `lang` for screen readers. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest, test } from './fixtures.ts'
 
 test('switches to German and back by keyboard while the lesson stays in English', async ({
   orrery,
@@ -36,7 +36,7 @@ test('switches to German and back by keyboard while the lesson stays in English'
 test.describe('on a system in Austrian German', () => {
   test.use({ locale: 'de-AT' })
 
-  test('uses the system language on the first start', async ({ orrery }) => {
+  isolatedTest('uses the system language on the first start', async ({ orrery }) => {
     const page = await orrery.open()
     await expect(page.getByRole('heading', { level: 1 }).last()).toContainText('Systementwurf')
   })

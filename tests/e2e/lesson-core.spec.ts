@@ -53,14 +53,12 @@ test('reads a lesson with a core', async ({ orrery }) => {
   const chartsTab = bar.getByRole('button', { name: 'Charts', pressed: true })
 
   await test.step('only a click on a link replaces the figure with its chart', async () => {
-    await expect(link('a payment service')).toHaveAttribute('aria-current', 'location', {
-      timeout: 90_000,
-    })
+    await expect(link('a payment service')).toHaveAttribute('aria-current', 'location')
     await expect(chartsTab).toHaveCount(0)
     await link('a payment service').click()
     await expect(chartsTab).toBeVisible()
     await link('slows down').click()
-    await expect(chartsTab).toHaveCount(0, { timeout: 60_000 })
+    await expect(chartsTab).toHaveCount(0)
   })
 
   await test.step('the prediction hides the rest of the core and explains the answer', async () => {
@@ -84,15 +82,11 @@ test('reads a lesson with a core', async ({ orrery }) => {
     await slider.press('End')
     await expect(own).not.toContainText('open for 1 s')
     await slider.fill('200')
-    await expect(own).toContainText(/open for 0\.2 s, and checkout makes (?!24 )\d+ calls/, {
-      timeout: 60_000,
-    })
+    await expect(own).toContainText(/open for 0\.2 s, and checkout makes (?!24 )\d+ calls/)
     const changed = await own.innerText()
     await expect(other).toContainText('setting of 1 s, the same outage has 24 calls')
     await link('the same outage').click()
-    await expect(link('the same outage')).toHaveAttribute('aria-current', 'location', {
-      timeout: 60_000,
-    })
+    await expect(link('the same outage')).toHaveAttribute('aria-current', 'location')
     await expect(own).toHaveText(changed, { useInnerText: true })
     await own.getByRole('button', { name: /reset to default/ }).click()
     await expect(own).toContainText('open for 1 s, and checkout makes 24 calls')
@@ -113,9 +107,7 @@ test('reads a lesson with a core', async ({ orrery }) => {
   await test.step('an excerpt shows the current code and opens it in the editor', async () => {
     await expect(note.locator('.code-excerpt .marked')).toHaveText('this.failures = 0')
     await note.getByRole('button', { name: 'Edit and run' }).click()
-    await expect(page.locator('.view-lines').last()).toContainText('recordSuccess', {
-      timeout: 60_000,
-    })
+    await expect(page.locator('.view-lines').last()).toContainText('recordSuccess')
   })
 
   await test.step('the summary leads to the first exercise', async () => {

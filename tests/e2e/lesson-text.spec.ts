@@ -22,9 +22,9 @@ test('uses the singular after 1, and prints every column of a wide table', async
   writeFileSync(file, `---${head}---\n${lesson}`)
   const page = await orrery.open(address)
   const paragraph = page.locator('[data-pane=note] p', { hasText: 'this outage' })
-  await expect(paragraph).toContainText('5 failures are enough.', { timeout: 90_000 })
+  await expect(paragraph).toContainText('5 failures are enough.')
   await paragraph.getByRole('slider').press('Home')
-  await expect(paragraph).toContainText('1 failure is enough.', { timeout: 90_000 })
+  await expect(paragraph).toContainText('1 failure is enough.')
 
   // The printed lesson exists only during the call, so the test keeps a copy.
   await page.evaluate(() => {
@@ -35,7 +35,7 @@ test('uses the singular after 1, and prints every column of a wide table', async
   })
   await page.keyboard.press('ControlOrMeta+p')
   const tables = page.locator('#paper table')
-  await expect(tables).toHaveCount(2, { timeout: 90_000 })
+  await expect(tables).toHaveCount(2)
   const a4TextWidthPx = 658
   await page.setViewportSize({ width: a4TextWidthPx, height: 900 })
   await page.emulateMedia({ media: 'print' })

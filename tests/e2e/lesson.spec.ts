@@ -19,9 +19,7 @@ test('answers a question with the run, and follows the lesson', async ({ orrery 
   const moment = (name: string) => note.getByRole('link', { name, exact: true })
 
   await test.step('the first step starts its run, which Explore never hides', async () => {
-    await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location', {
-      timeout: 90_000,
-    })
+    await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location')
     await expect(bar.getByRole('tab', { name: /^Requirements/ })).toHaveText(/^Requirements\s*2$/)
   })
 

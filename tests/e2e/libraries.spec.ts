@@ -106,7 +106,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     await dialog.getByText('Seeds', { exact: true }).first().click()
     await dialog.getByLabel('Seeds', { exact: true }).and(dialog.locator('input')).fill('5')
     await dialog.getByRole('button', { name: 'Search' }).click()
-    await expect(dialog).toContainText(/\d+ runs: all requirements held\./, { timeout: 90_000 })
+    await expect(dialog).toContainText(/\d+ runs: all requirements held\./)
     await page.keyboard.press('Escape')
     await expect(dialog).toBeHidden()
   })

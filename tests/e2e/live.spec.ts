@@ -135,7 +135,7 @@ test('a reader takes their own route live in the shop, and returns to the lesson
   const panes = new AppPageObject(page)
   const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click()
   const showCode = () => page.locator('.read-tabs').getByText('Code', { exact: true }).click()
-  await expect(page.locator('figure[data-run]')).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator('figure[data-run]')).toBeVisible()
   await showCode()
   await page.locator('.current-file').click()
   await expect(page.getByRole('menuitem', { name: 'Restore a backup…' })).toBeAttached()

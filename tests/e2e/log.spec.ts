@@ -48,7 +48,7 @@ test('groups, filters, searches, and opens lines', async ({ orrery }) => {
   const search = log.getByRole('searchbox')
 
   await test.step('similar lines form a group, and markup stays text', async () => {
-    await expect(lines).toHaveText([/ready/, /100,000×Info/, /10×Error/], { timeout: 90_000 })
+    await expect(lines).toHaveText([/ready/, /100,000×Info/, /10×Error/])
     await expect(lines.first()).toContainText(markup)
     const lefts = await log
       .locator('.log-level')
@@ -87,7 +87,7 @@ test('groups, filters, searches, and opens lines', async ({ orrery }) => {
 
   await test.step('the log is unchanged after stepping through the request', async () => {
     await log.getByRole('button', { name: 'Step through this request' }).click()
-    await expect(page.locator('.trace-request')).toContainText('order 91', { timeout: 90_000 })
+    await expect(page.locator('.trace-request')).toContainText('order 91')
     await panes.show('Log')
     await expect(lines.first()).toHaveAttribute('aria-expanded', 'true')
   })

@@ -26,7 +26,7 @@ test('a new module runs, is restored after a restart, and can be deleted', async
   const expectRunToUseModule = async () => {
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.show('Log')
-    await expect(panes.bar).toContainText('Hello from a module', { timeout: 90_000 })
+    await expect(panes.bar).toContainText('Hello from a module')
     // The editor follows the run to other files until the run has ended.
     await panes.waitForRunEnd()
     await panes.show('Code')

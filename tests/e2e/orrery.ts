@@ -15,8 +15,6 @@ export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>
   /** The folder that Orrery is installed in. The default is the repository. */
   readonly root?: string
-  /** If this is false, the lab processes warm up as they do for a user. */
-  readonly isCold?: boolean
 }
 
 /** The size, the media features, and the listeners that a page has before it loads. */
@@ -76,13 +74,18 @@ export abstract class OrreryTestApp {
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
-  /** Also prepares the data folder, because every start needs an environment. */
-  protected createEnvironment({ env, isCold = true }: StartOptions): Record<string, string> {
+  protected prepareDataFolder(): void {
     if (this.adoptsDataFolder) adoptDataFolder(this.dataFolder)
+  }
+
+  /** Also prepares the data folder, because every start needs an environment. */
+  protected createEnvironment({ env }: StartOptions): Record<string, string> {
+    this.prepareDataFolder()
     return {
       ...(process.env as Record<string, string>),
       ORRERY_OUTGOING: this.#outgoingFile,
-      ORRERY_COLD: isCold ? '1' : '',
+      // The app runs with its default settings, whatever the shell has set.
+      ORRERY_COLD: '',
       ...env,
     }
   }

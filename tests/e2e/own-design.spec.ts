@@ -7,7 +7,6 @@ import { AppPageObject } from './panes.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
-  test.slow()
   const page = await orrery.open('#/design')
   const app = new AppPageObject(page)
   const board = page.getByRole('region', { name: 'Architecture' })
@@ -16,11 +15,10 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
   const choose = (name: string) => page.getByRole('menuitem', { name }).click()
   const expectAccessible = async () => expect.soft(await findAxeViolations(page)).toEqual([])
   const retry = page.locator('.requirement-list > li', { hasText: 'A retry adds no second row' })
-  const slowly = { timeout: 240_000 }
 
   await test.step('sentences become a board, and an unfinished model is not tested', async () => {
     await button('New design').click()
-    await field('Name of the design').fill('Bakery', slowly)
+    await field('Name of the design').fill('Bakery')
     await button('Add a table').click()
     await page.keyboard.type('order\nuser, Größe')
     await expect(button('Type of Größe: number')).toBeVisible()
@@ -31,7 +29,7 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
     await expect(page.locator('.model-problem')).toContainText('buy has no steps')
     await button('Add a step').click()
     await choose('Add a row')
-    await expect(board).toContainText('The busiest machine is', slowly)
+    await expect(board).toContainText('The busiest machine is')
   })
 
   await test.step('a new step takes the focus, and a stray word changes nothing', async () => {
@@ -41,7 +39,7 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
     await expect(field('name')).toBeFocused()
     await button('Undo').click()
     await page.keyboard.type('email')
-    await expect(board).toContainText('The busiest machine is', slowly)
+    await expect(board).toContainText('The busiest machine is')
   })
 
   await test.step('an increment can make a column a number', async () => {
@@ -65,13 +63,13 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
 
   await test.step('the stepper opens in the operation, and not in a call of the test', async () => {
     await button('Step through a request').click()
-    await expect(page.getByText(/^handle buy/).first()).toBeVisible(slowly)
+    await expect(page.getByText(/^handle buy/).first()).toBeVisible()
     await button('Back to my design').click()
   })
 
   await test.step('a broken promise leads to its table', async () => {
     await button('Check').click()
-    await expect(retry).toHaveAttribute('data-state', 'failed', slowly)
+    await expect(retry).toHaveAttribute('data-state', 'failed')
     await expect(button('Show the history')).toBeVisible()
     await expectAccessible()
     await button('Indexes of order').click()
@@ -102,7 +100,7 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
     await expectAccessible()
     const file = { name: 'board.json', mimeType: 'application/json', buffer }
     await app.chooseFile(file, () => button('Import a board').click())
-    await expect(page.getByText('Unique: request_id')).toBeVisible(slowly)
+    await expect(page.getByText('Unique: request_id')).toBeVisible()
     await page.getByRole('link', { name: 'Design', exact: true }).click()
     await app.choose('Bakery')
   })
@@ -110,8 +108,8 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
   await test.step('the repaired promise holds in the code', async () => {
     await page.getByRole('tab', { name: 'Code' }).click()
     await button('Continue in code').click()
-    await expect(button('Back to the whiteboard')).toBeVisible(slowly)
+    await expect(button('Back to the whiteboard')).toBeVisible()
     await button('Check').click()
-    await expect(retry).toContainText(/Held in \d+ probes/, slowly)
+    await expect(retry).toContainText(/Held in \d+ probes/)
   })
 })

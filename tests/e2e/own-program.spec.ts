@@ -1,9 +1,10 @@
+// @module-tag real-time
 /** A learner solves an exercise in another language, and the window shows each result. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { runShell } from '../live/run-shell.ts'
 import { findAxeViolations } from './axe.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 
 const program = path.join(e2eRepositoryRoot, 'tests/live/programs/order.mjs')
@@ -11,7 +12,6 @@ const canRunPrograms = process.platform !== 'win32'
 
 test('Solve writes a starter, and follows the checks of the program', async ({ orrery }) => {
   test.skip(!canRunPrograms, 'Outside programs need Linux or macOS.')
-  test.setTimeout(600_000)
   const page = await orrery.open('#transactional-outbox?layout=solve&exercise=build-the-outbox', {
     viewport: { width: 1366, height: 768 },
     env: { HOME: orrery.folder },

@@ -51,7 +51,7 @@ export class AppPageObject {
     const name = new RegExp(`^${tab}\\b`)
     const shown = this.page.getByRole('tab', { name })
     const more = this.page.getByRole('button', { name: 'Tools', exact: true })
-    await expect(shown.or(more).first()).toBeVisible({ timeout: 60_000 })
+    await expect(shown.or(more).first()).toBeVisible()
     if (!['Log', 'Compare'].includes(tab) || (await shown.isVisible())) await shown.click()
     else {
       await more.click()
@@ -103,7 +103,7 @@ export class AppPageObject {
 
   /** Waits for the current run to finish. */
   async waitForRunEnd(): Promise<void> {
-    await expect(this.ended).toHaveCount(1, { timeout: 90_000 })
+    await expect(this.ended).toHaveCount(1)
   }
 
   /** Starts a run with its shortcut and waits for it to finish. */
@@ -202,7 +202,7 @@ export class AppPageObject {
       await tab.click()
       await expect(tab).toHaveAttribute('aria-current', 'page', { timeout: 1_000 })
       expect(new URL(this.page.url()).hash || '#/').toBe(start)
-    }).toPass({ timeout: 60_000 })
+    }).toPass()
   }
 
   /** Returns a lab's link in the list. Its address can name the place at which the lab resumes. */
@@ -212,7 +212,7 @@ export class AppPageObject {
 
   /** Clicks a lab in the list, which it opens if necessary. */
   async pick(lab: string): Promise<void> {
-    await expect(this.labs.or(this.pages).first()).toBeVisible({ timeout: 60_000 })
+    await expect(this.labs.or(this.pages).first()).toBeVisible()
     if (!(await this.labs.isVisible())) await this.showPage('Labs')
     await this.getLabLink(lab).click()
   }
@@ -221,9 +221,7 @@ export class AppPageObject {
   async open(lab: string): Promise<void> {
     const where = this.page.getByRole('navigation', { name: 'Current item' })
     // The current page is unknown until the UI has rendered.
-    await expect(this.labs.or(this.pages).or(this.note).or(this.bar).first()).toBeVisible({
-      timeout: 60_000,
-    })
+    await expect(this.labs.or(this.pages).or(this.note).or(this.bar).first()).toBeVisible()
     const before = (await where.allTextContents()).join()
     if (await where.isVisible()) await this.page.keyboard.press('ControlOrMeta+b')
     await this.pick(lab)
@@ -238,11 +236,11 @@ export class AppPageObject {
    */
   async waitForLab(): Promise<void> {
     const followButton = this.page.getByRole('button', { name: 'Follow lesson', exact: true })
-    await expect(followButton.or(this.ended).first()).toBeAttached({ timeout: 90_000 })
+    await expect(followButton.or(this.ended).first()).toBeAttached()
     // The lesson might have switched to another tab.
     const code = this.page.getByRole('tab', { name: /^Code\b/, selected: false })
     if (await code.isVisible()) await code.click()
-    await expect(this.lines).not.toBeEmpty({ timeout: 60_000 })
+    await expect(this.lines).not.toBeEmpty()
   }
 
   /**
@@ -272,7 +270,7 @@ export class AppPageObject {
       await expect(this.page.locator('.monaco-editor:focus-within')).not.toHaveCount(0, {
         timeout: 2_000,
       })
-    }).toPass({ timeout: 60_000 })
+    }).toPass()
   }
 
   /** Replaces the contents of the open file. */
@@ -304,10 +302,9 @@ export class AppPageObject {
     await this.page.keyboard.press('ControlOrMeta+k')
     const search = this.page.getByRole('dialog')
     await search.getByRole('combobox').fill(query)
-    // The first search loads all labs, which might still be being evaluated.
     const first = search.getByRole('option').first()
     for (const word of query.split(' '))
-      await expect(first).toContainText(word, { ignoreCase: true, timeout: 60_000 })
+      await expect(first).toContainText(word, { ignoreCase: true })
     await this.page.keyboard.press('Enter')
     await expect(search).toHaveCount(0)
   }

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { exportAllData, openAbout } from './about-dialog.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('restores the state of a lab when the user returns to it', async ({ orrery }) => {
@@ -155,37 +155,39 @@ test('previews an import, allows canceling it, and reports its backup', async ({
   })
 })
 
-test('exports and imports large and numerous files, and lists the omitted files', async ({
-  orrery,
-}) => {
-  orrery.preferExplore()
-  const data = orrery.dataFolder
-  const page = await orrery.open('#retry')
-  await new AppPageObject(page).waitForLab()
-  const reviews = Array.from({ length: 50_000 }, (_, count) => {
-    const at = new Date(Date.UTC(2020, 0, 1, 0, count)).toISOString()
-    return `${JSON.stringify({ lab: 'saga', question: `Größe ${count % 500}?`, grade: 3, at })}\n`
-  })
-  const files: Record<string, string | Buffer> = {
-    'bin/my-retry/lab.ts': Buffer.from('// Köln', 'latin1'),
-    'notes/big.md': 'Größe “x” 😀\n'.repeat(300_000),
-    'reviews.jsonl': reviews.join(''),
-  }
-  for (let count = 0; count < 400; count++) files[`notes/lab-${count}.md`] = `Note ${count}`
-  writeFiles(data, { ...files, 'notes/photo.png': '' })
+// Only an app of its own has a lock and Chromium's files in the data folder.
+isolatedTest(
+  'exports and imports large and numerous files, and lists the omitted files',
+  async ({ orrery }) => {
+    orrery.preferExplore()
+    const data = orrery.dataFolder
+    const page = await orrery.open('#retry')
+    await new AppPageObject(page).waitForLab()
+    const reviews = Array.from({ length: 50_000 }, (_, count) => {
+      const at = new Date(Date.UTC(2020, 0, 1, 0, count)).toISOString()
+      return `${JSON.stringify({ lab: 'saga', question: `Größe ${count % 500}?`, grade: 3, at })}\n`
+    })
+    const files: Record<string, string | Buffer> = {
+      'bin/my-retry/lab.ts': Buffer.from('// Köln', 'latin1'),
+      'notes/big.md': 'Größe “x” 😀\n'.repeat(300_000),
+      'reviews.jsonl': reviews.join(''),
+    }
+    for (let count = 0; count < 400; count++) files[`notes/lab-${count}.md`] = `Note ${count}`
+    writeFiles(data, { ...files, 'notes/photo.png': '' })
 
-  const download = await exportAllData(page)
-  const exported = readFileSync(await download.path())
-  const omitted = page.getByRole('list', { name: 'Not exported' })
-  await expect(omitted).toHaveText('notes/photo.png Orrery does not use this path.')
-  await page.keyboard.press('Escape')
-  await expect(omitted).toBeHidden()
+    const download = await exportAllData(page)
+    const exported = readFileSync(await download.path())
+    const omitted = page.getByRole('list', { name: 'Not exported' })
+    await expect(omitted).toHaveText('notes/photo.png Orrery does not use this path.')
+    await page.keyboard.press('Escape')
+    await expect(omitted).toBeHidden()
 
-  for (const file of Object.keys(files)) rmSync(path.join(data, file))
-  const dialog = await chooseImport(page, exported)
-  await dialog.getByRole('button', { name: /^Import \d+ files$/ }).click()
-  await expect(dialog.getByRole('status')).toHaveText(/^\d+ files were imported\.$/)
-  for (const [file, content] of Object.entries(files)) {
-    expect(readFileSync(path.join(data, file)).equals(Buffer.from(content)), file).toBe(true)
-  }
-})
+    for (const file of Object.keys(files)) rmSync(path.join(data, file))
+    const dialog = await chooseImport(page, exported)
+    await dialog.getByRole('button', { name: /^Import \d+ files$/ }).click()
+    await expect(dialog.getByRole('status')).toHaveText(/^\d+ files were imported\.$/)
+    for (const [file, content] of Object.entries(files)) {
+      expect(readFileSync(path.join(data, file)).equals(Buffer.from(content)), file).toBe(true)
+    }
+  },
+)

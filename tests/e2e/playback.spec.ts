@@ -9,7 +9,7 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
   const drawing = bar.locator('.figure-drawing')
   const next = note.getByRole('button', { name: /^Next step/ })
   const question = note.getByRole('region', { name: 'What do you expect?' }).first()
-  await expect(drawing).toContainText('round robin', { timeout: 60_000 })
+  await expect(drawing).toContainText('round robin')
 
   await test.step('the steps play up to the question and stop there', async () => {
     await next.click()
@@ -22,7 +22,7 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
   })
 
   await test.step('a letter answers the question, and the figure keeps its size', async () => {
-    await expect(bar).toContainText('The run continues when you answer.', { timeout: 60_000 })
+    await expect(bar).toContainText('The run continues when you answer.')
     const size = await drawing.boundingBox()
     await page.keyboard.press('b')
     await expect(question.getByRole('listitem').nth(1)).toContainText('Your answer')
@@ -47,7 +47,7 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
       ['1300', 'You reached the goal with 1,300 ms.'],
     ] as const) {
       await task.getByRole('slider').fill(value)
-      await expect(task.getByRole('status')).toContainText(verdict, { timeout: 60_000 })
+      await expect(task.getByRole('status')).toContainText(verdict)
     }
     await expect(task.locator('.slider-attempts circle')).toHaveCount(4)
   })

@@ -24,5 +24,5 @@ test('keeps the order of the options and the outcome of a saved answer', async (
   await options.first().focus()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
-  await expect(question).toContainText(`${order[1]} Your answer`, { timeout: 90_000 })
+  await expect(question).toContainText(`${order[1]} Your answer`)
 })

@@ -1,11 +1,11 @@
-/** The other specs disable preparations, so this one reads notes as the installed app does. */
+/** Tests the notes with a slow reader and with a quick one, who interrupts the preparations. */
 import { expect, test } from './fixtures.ts'
 
 test('Trace and a suggestion work whether or not their preparation has ended', async ({
   orrery,
 }) => {
   const address = '#/courses/large-scale-systems/reliability?section=circuit-breakers'
-  const page = await orrery.open(address, { viewport: { width: 1280, height: 720 }, isCold: false })
+  const page = await orrery.open(address, { viewport: { width: 1280, height: 720 } })
   const stage = page.locator('.course-stage')
   const click = (name: string) => stage.getByRole('button', { name, exact: true }).click()
   for (const [lab, readingMs] of [

@@ -94,7 +94,7 @@ test('finds a deadlock, steps through it, and keeps each text', async ({ orrery 
     await expect(async () => {
       await page.keyboard.press('u')
       await expect(link).toBeVisible({ timeout: 2_000 })
-    }).toPass({ timeout: 60_000 })
+    }).toPass()
     await link.click()
     await expect(lines).toContainText('from elsewhere')
     await page.getByRole('link', { name: 'Labs', exact: true }).click()

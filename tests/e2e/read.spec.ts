@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, isolatedTest, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const viewport = { width: 1440, height: 900 }
@@ -159,14 +159,14 @@ test('edits an excerpt and preserves the other saved edits', async ({ orrery }) 
   })
 })
 
-test('the end of a hidden figure does not replace the file in Code', async ({ orrery }) => {
+isolatedTest('the end of a hidden figure does not replace the file in Code', async ({ orrery }) => {
   const page = await orrery.open('#/')
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.clock.install()
   await page.evaluate(() => location.assign('#reference-shop'))
   const pause = page.getByRole('figure').getByRole('button', { name: /^Pause/ })
   const show = (tab: string) => page.locator('.read-tabs').getByText(tab, { exact: true }).click()
-  await expect(pause).toBeVisible({ timeout: 60_000 })
+  await expect(pause).toBeVisible()
   await show('Code')
   await page.locator('.view-line').first().waitFor()
   const file = await page.locator('.current-file').innerText()

@@ -7,8 +7,6 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42'
-/** The timeout allows for a run on a busy machine. */
-const longTimeout = { timeout: 60_000 }
 const verdict = (page: Page) => page.locator('.replay-line [role="status"]')
 
 const readSample = (name: string) => readFileSync(path.join('tests/compatibility', name), 'utf8')
@@ -20,7 +18,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
   await panes.waitForLab()
   await panes.run()
   await page.keyboard.press('r')
-  await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
+  await expect(verdict(page)).toHaveText('replayed: identical')
 
   const downloading = page.waitForEvent('download')
   await page.keyboard.press('ControlOrMeta+Shift+S')
@@ -40,7 +38,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
     const buffer = Buffer.from(JSON.stringify({ ...saved, seed: 43 }))
     const other = { name: 'other.orrery', mimeType: 'application/json', buffer }
     await panes.chooseFile(other, () => page.keyboard.press('ControlOrMeta+O'))
-    await expect(bar).toContainText(/The new run first differs at event \d+/, longTimeout)
+    await expect(bar).toContainText(/The new run first differs at event \d+/)
     await expect(verdict(page)).toHaveText('Original run, as recorded')
     expect((await panes.event()).of).toBe(saved.events)
     await bar.getByRole('button', { name: 'Show new run' }).click()
@@ -65,7 +63,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
 
   await test.step('an old replay shows its events, and Run shows the new run', async () => {
     await drop(page, readSample('with-a-cut.orrery'))
-    await expect(bar).toContainText('recorded with simulation version 1,', longTimeout)
+    await expect(bar).toContainText('recorded with simulation version 1,')
     expect((await panes.event()).of).toBe(JSON.parse(readSample('with-a-cut.orrery')).events)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(verdict(page)).toHaveText('New run, not the original')
@@ -73,7 +71,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
 
   await test.step('an old replay without events shows no run until it is asked to', async () => {
     await drop(page, readSample('84fae8aa/database.orrery'))
-    await expect(verdict(page)).toHaveText('The original run is unavailable', longTimeout)
+    await expect(verdict(page)).toHaveText('The original run is unavailable')
     await expect(page.locator('.checks > li')).toHaveCount(0)
     await bar.getByRole('button', { name: 'Show new run' }).click()
     await expect(page.locator('.checks > li').first()).toBeVisible()
@@ -86,7 +84,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
     await drop(page, JSON.stringify({ ...saved, code }))
     await page.getByRole('button', { name: 'Run their code' }).click()
     // A changed comment does not change the run.
-    await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
+    await expect(verdict(page)).toHaveText('replayed: identical')
     await expect(page.getByRole('button', { name: 'Variant to run: replay' })).toBeVisible()
     expect(existsSync(path.join(orrery.dataFolder, 'workspace', 'transactional-outbox'))).toBe(
       false,
@@ -102,7 +100,7 @@ test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
     await expect(kept).toContainText(/[A-Z][\w ,]+ with edits · [A-Z].+ · seed 42/)
     await kept.click()
     await expect(dialog).toHaveCount(0)
-    await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
+    await expect(verdict(page)).toHaveText('replayed: identical')
     await expect(page.locator('.replay-line')).toContainText('Transactional outbox, seed 42')
   })
 })
@@ -139,7 +137,7 @@ test('names the library that changed since a replay was recorded', async ({ orre
   await drop(page, JSON.stringify(replay))
   await page.getByRole('button', { name: 'Run their code' }).click()
   const line = page.locator('.replay-line')
-  await expect(line).toContainText('recorded with opossum 8.1.4, but', longTimeout)
+  await expect(line).toContainText('recorded with opossum 8.1.4, but')
   await line.getByRole('button', { name: 'Show new run' }).click()
   await expect(verdict(page)).toHaveText('New run, not the original')
 

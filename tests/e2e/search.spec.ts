@@ -18,7 +18,7 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }
 
   const found = dialog.getByRole('region', { name: 'Search results' })
   // The count includes three race tests.
-  await expect(found).toContainText('11 runs', { timeout: 90_000 })
+  await expect(found).toContainText('11 runs')
   const tried = found.getByRole('region', { name: 'Tried', exact: true })
   await expect(tried.getByRole('rowheader')).toHaveText(['broker', 'database/order', 'order'])
   const notTried = found.getByRole('region', { name: 'Not tried' })

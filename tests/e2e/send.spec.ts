@@ -106,7 +106,7 @@ test('the result of a suggested edit ignores inputs', async ({ orrery }) => {
   const { bar, note } = new AppPageObject(page)
   const outcome = page.getByRole('region', { name: 'What the change did' })
   const headline = outcome.locator('.result-headline')
-  await expect(bar.locator('figcaption')).toBeVisible({ timeout: 60_000 })
+  await expect(bar.locator('figcaption')).toBeVisible()
   await note
     .getByRole('button', { name: /^Show the answer/ })
     .first()
@@ -156,9 +156,7 @@ test('the form sends what it shows, and a long Send can be canceled', async ({ o
   const line = form.getByRole('textbox').first()
   await line.fill('select count(*) from generate_series(1, 99999) a, generate_series(1, 99999) b')
   await line.press('Enter')
-  await expect(page.getByText('your own SQL has been running').first()).toBeAttached({
-    timeout: 60_000,
-  })
+  await expect(page.getByText('your own SQL has been running').first()).toBeAttached()
   await page.locator('.send-detail').getByRole('button', { name: 'Cancel' }).click()
   await expect(page.locator('.send-detail')).toContainText(/stopped/i)
   await expect(page.locator('.send-detail')).not.toContainText('Your inputs prevented')

@@ -34,7 +34,7 @@ test('opens a replay file in the window of the running instance', async ({ orrer
   const second = orrery.spawn({ args: [file] })
   expect(await second.ended).toBe(0)
   expect(second.output).toContain('Orrery is open in its window.')
-  await expect(page.getByText('replayed: identical')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('replayed: identical')).toBeVisible()
   // Windows has no signals, so the process ends without an exit code.
   expect(await first.stop(), first.output).toBe(process.platform === 'win32' ? null : 0)
 })

@@ -25,8 +25,7 @@ test('shows query results for the selected event and updates them with the timel
   await field.fill('select count(*) as stored, null as nothing from orders')
   await field.press('ControlOrMeta+Enter')
   const stored = answer.locator('tbody td').first()
-  // PostgreSQL must start first, which is slow on a busy machine.
-  await expect(stored).toHaveText(/^\d+$/, { timeout: 90_000 })
+  await expect(stored).toHaveText(/^\d+$/)
   await expect(answer).toContainText('bigint')
   await expect(answer.locator('.null')).toHaveText('null')
   const atTheEnd = Number(await stored.textContent())
@@ -59,6 +58,6 @@ test('shows query results for the selected event and updates them with the timel
   await page.getByRole('combobox', { name: 'Database' }).click()
   await page.getByRole('option', { name: 'The whole run' }).click()
   await page.getByRole('button', { name: 'Run query', exact: true }).click()
-  await expect(answer).toContainText('shipping', { timeout: 90_000 })
+  await expect(answer).toContainText('shipping')
   await expect(queryStatus).toHaveAttribute('title', 'Result for the whole run')
 })

@@ -158,12 +158,10 @@ async function runMine(panes: AppPageObject): Promise<void> {
   await expect(code.locator('.line-insert').first()).toBeVisible()
   // The app also runs the pattern and shows both runs side by side.
   const runs = panes.bar.locator('.run-head')
-  await expect(runs).toHaveText(
-    [/^A Your code.*every stored order is published/, /^B .*all requirements met/],
-    {
-      timeout: 90_000,
-    },
-  )
+  await expect(runs).toHaveText([
+    /^A Your code.*every stored order is published/,
+    /^B .*all requirements met/,
+  ])
   await page.getByRole('button', { name: 'Done' }).click()
   await expect(runs).toHaveCount(0)
   await expect(code.locator('.monaco-diff-editor')).toHaveCount(0)

@@ -15,7 +15,6 @@ async function expectAccessible(page: Page, within: string): Promise<void> {
 }
 
 test('follows a path, schedules finished labs, and prints a review', async ({ orrery }) => {
-  test.slow()
   mkdirSync(orrery.dataFolder, { recursive: true })
   const file = (name: string) => path.join(orrery.dataFolder, name)
   const readJson = (name: string) => JSON.parse(readFileSync(file(name), 'utf8'))
@@ -33,7 +32,7 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
   await test.step('the path continues from the summary of a lesson', async () => {
     await page.evaluate(() => location.assign('#load-balancer'))
     await page.getByRole('button', { name: 'It drops to zero' }).click()
-    await expect(page.locator('.question.judged')).toBeVisible({ timeout: 60_000 })
+    await expect(page.locator('.question.judged')).toBeVisible()
     await page
       .getByRole('link', { name: /^Mark as done and continue with Stateless/ })
       .first()

@@ -48,7 +48,7 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
     await panes.run()
     await panes.zoomToWholeRun()
     const end = page.getByRole('button', { name: /^End of: worker#3/ })
-    await expect(end).toBeVisible({ timeout: 60_000 })
+    await expect(end).toBeVisible()
     const before = await end.getAttribute('aria-label')
     await end.focus()
     await page.keyboard.press('Shift+ArrowLeft')

@@ -34,7 +34,7 @@ test('follows an order through an outbox, a crash, and a duplicate', async ({ or
     await stepTo('rowCount: 1')
     await expect(trace.getByRole('table', { name: 'orders' })).toContainText(/o-503.*Not committed/)
     expect((await app.event()).at).toBeGreaterThan(at)
-    await expect(variables).toContainText('o-503', { timeout: 60_000 })
+    await expect(variables).toContainText('o-503')
     await button('Go to the last change of id').first().click()
     await expect(line).toContainText('const { id, item, quantity } = await c.req.json')
     await line.locator('code').hover({ position: { x: 80, y: 8 } })

@@ -70,7 +70,7 @@ test('an experiment shows no failure before its verdict', async ({ orrery }) => 
     new MutationObserver(look).observe(document, { childList: true, subtree: true })
   })
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(page.locator('.result-verdict')).toHaveText(/^Done/, { timeout: 240_000 })
+  await expect(page.locator('.result-verdict')).toHaveText(/^Done/)
   await expect(page.locator('.edit-outcome')).toContainText(/requests.*This is expected/)
   expect(await page.evaluate(() => 'sawFailure' in window)).toBe(false)
 })

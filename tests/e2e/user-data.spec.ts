@@ -44,7 +44,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   const target = task.getByRole('listitem').filter({ hasText: /^Wrong decisions/ })
   await expect(target).toContainText(/At most 0 · Measured: \d/)
   await result.getByRole('button', { name: 'Check with 50 seeds' }).click()
-  await expect(task.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
+  await expect(task.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible()
 
   await new AppPageObject(page).chooseInLabMenu('Copy this lab')
   await expect(page.getByRole('navigation', { name: 'Current item' })).toContainText('(copy)')

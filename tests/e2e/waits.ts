@@ -1,3 +1,6 @@
+/** Only a failing test waits this long. It allows for a whole run or check on a busy machine. */
+export const waitTimeoutMs = 240_000
+
 /**
  * Returns the result of `work`. If it takes too long, rejects with an error that includes
  * `missing`, a description of what did not happen.

@@ -5,7 +5,6 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
-const slowly = { timeout: 240_000 }
 
 async function skipToDesign(page: Page): Promise<void> {
   const next = page.locator('.interview-footer button')
@@ -18,7 +17,6 @@ async function skipToDesign(page: Page): Promise<void> {
 }
 
 test('boxes, names, and arrows stay as they were drawn, up to the debrief', async ({ orrery }) => {
-  test.slow()
   const page = await orrery.open('#/interview/online-shop')
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first()
   const box = (key: string) => page.locator(`.board-editor [data-item="${key}"]`)
@@ -103,7 +101,7 @@ test('boxes, names, and arrows stay as they were drawn, up to the debrief', asyn
 
   await test.step('Ctrl+Enter in an answer shows the failure that was asked about', async () => {
     await button('Present').dblclick()
-    await expect(page.getByRole('textbox')).toBeFocused(slowly)
+    await expect(page.getByRole('textbox')).toBeFocused()
     await page.keyboard.type('The database is full.')
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(page.getByText('The database is full.')).toBeInViewport()
@@ -128,7 +126,7 @@ test('boxes, names, and arrows stay as they were drawn, up to the debrief', asyn
     for (const name of ['Code', 'Brief']) await page.getByRole('tab', { name }).click()
     await expect(plane).toHaveAttribute('data-scale', '0.85')
     await button('Present').click()
-    await expect(page.getByRole('textbox')).toBeFocused(slowly)
+    await expect(page.getByRole('textbox')).toBeFocused()
     await button('End').click()
     await button('End and show the debrief').click()
     await expect(page.getByRole('region', { name: 'Design', exact: true })).toContainText(
@@ -173,7 +171,6 @@ test('edited code is replaced only if the user chooses that', async ({ orrery })
 })
 
 test('the result shows the wrong data that the interviewer asked about', async ({ orrery }) => {
-  test.slow()
   const page = await orrery.open('#/interview/bank')
   const click = (name: string | RegExp) => page.getByRole('button', { name }).first().click()
   await click('Start the interview')
@@ -192,7 +189,7 @@ test('the result shows the wrong data that the interviewer asked about', async (
   await page.getByRole('radio', { name: /^Row locks/ }).check()
   await page.keyboard.press('Escape')
   await click('Present')
-  await expect(page.getByRole('textbox', { name: 'below zero' })).toBeFocused(slowly)
+  await expect(page.getByRole('textbox', { name: 'below zero' })).toBeFocused()
   await click('Skip the question')
   await expect(page.getByRole('heading', { name: 'below zero' })).toBeInViewport()
   await expect(page.getByRole('list', { name: /^History/ })).toBeVisible()

@@ -9,7 +9,6 @@ import { AppPageObject } from './panes.ts'
 test.use({ viewport: { width: 1280, height: 720 } })
 
 test('the user draws a design, reads its failure, and passes a stage', async ({ orrery }) => {
-  test.slow()
   const getFile = (challenge: string) =>
     path.join(orrery.dataFolder, 'boards', challenge, 'board.json')
   const file = getFile('url-shortener')
@@ -26,12 +25,12 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
   const expectAccessible = async () => expect.soft(await findAxeViolations(page)).toEqual([])
   const submit = async (name: string) => {
     await press('ControlOrMeta+Enter')
-    await expect(page.getByRole('heading', { name })).toBeVisible({ timeout: 240_000 })
+    await expect(page.getByRole('heading', { name })).toBeVisible()
   }
   const cache = button(/^Cache on findLink/)
 
   await test.step('the starting board runs, and a meaningless drop is explained', async () => {
-    await expect(board).toContainText('The busiest machine is', { timeout: 120_000 })
+    await expect(board).toContainText('The busiest machine is')
     await button('Queue').click()
     await button(/^Arrow findLink/).click()
     await expect(page.getByText(/^The caller needs the result of “Find link”/)).toBeVisible()
@@ -97,7 +96,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     const readDrawing = () => JSON.parse(readFileSync(file, 'utf8')).drawing
     const database = button(/^Database main/)
     const getTop = async () => (await database.boundingBox())!.y
-    await expect(board).toContainText('The busiest machine is', { timeout: 120_000 })
+    await expect(board).toContainText('The busiest machine is')
     const { x, y } = (await database.boundingBox())!
     await page.mouse.move(x + 9, y + 9)
     await page.mouse.down()
@@ -157,7 +156,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await button(/^Stage 2:/).click()
     await button(/^Service api/).click()
     await button('Crash api').click()
-    await expect(board).toContainText('api is down.', { timeout: 120_000 })
+    await expect(board).toContainText('api is down.')
     await button('Export and other actions').click()
     const download = page.waitForEvent('download')
     await page.getByRole('menuitem', { name: 'Save as SVG' }).click()
@@ -225,7 +224,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await button(/^Undecided/).click()
     await page.getByRole('radio').first().check()
     await press('Escape')
-    await expect(board).toContainText('The busiest machine is', { timeout: 120_000 })
+    await expect(board).toContainText('The busiest machine is')
     await button('Replica').dragTo(button(/^Database db/), { steps: 4 })
     await expect(page.getByRole('dialog', { name: 'Replica' })).toContainText('Or add a standby')
     await expectAccessible()
