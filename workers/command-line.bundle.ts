@@ -37,7 +37,7 @@ import { SaveError } from './cli/output/write-file.ts'
 import { type CliCommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
 import { systemClock } from './fork-lab-process.ts'
 
-/** Runs one command and returns its exit code. */
+/** Runs one command in this process's terminal, and returns its exit code. */
 export async function executeCommandLine(
   args: readonly string[],
   host: CommandLineHost,
@@ -45,26 +45,36 @@ export async function executeCommandLine(
   let request: CliRequest | undefined
   for (const stream of [process.stdout, process.stderr])
     stream.on('error', (error) => host.exit(getStreamErrorExitCode(error, request)))
-  const terminal = new Terminal(process.stdout, process.stderr, process.env)
   // A command needs only one process, so no spare is started.
   const supervisor = createSupervisor({ fork: host.fork, clock: systemClock, spares: 0, keep: 1 })
-  const current: { work: LabProcessJobHandle<unknown> | null } = { work: null }
+  let activeJob: LabProcessJobHandle<unknown> | null = null
+  process.on('SIGINT', () => interrupt(activeJob, host))
   const context: CliCommandContext = {
-    terminal,
+    terminal: new Terminal(process.stdout, process.stderr, process.env),
     supervisor,
     folder: host.patternsFolder,
-    setActiveJob: (work) => {
-      current.work = work
+    setActiveJob: (job) => {
+      activeJob = job
     },
   }
-  process.on('SIGINT', () => interrupt(current.work, host))
+  const onRequest = (parsed: CliRequest): void => {
+    request = parsed
+  }
+  return executeCommand(args, context, onRequest).finally(() => supervisor.close())
+}
+
+/** Runs one command with the given terminal and supervisor, and returns its exit code. */
+export async function executeCommand(
+  args: readonly string[],
+  context: CliCommandContext,
+  onRequest?: (request: CliRequest) => void,
+): Promise<number> {
   try {
-    request = parseCliArguments(args)
+    const request = parseCliArguments(args)
+    onRequest?.(request)
     return await dispatch(context, request)
   } catch (error) {
-    return reportError(terminal, error)
-  } finally {
-    supervisor.close()
+    return reportError(context.terminal, error)
   }
 }
 
