@@ -34,6 +34,7 @@ import { executeVerifyNoteCommand } from './cli/commands/verify-note.ts'
 import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
 import { SaveError } from './cli/output/write-file.ts'
+import { countConcurrentTrials } from './cli/program/run-program-trials.ts'
 import { type CliCommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
 import { systemClock } from './fork-lab-process.ts'
 
@@ -45,8 +46,10 @@ export async function executeCommandLine(
   let request: CliRequest | undefined
   for (const stream of [process.stdout, process.stderr])
     stream.on('error', (error) => host.exit(getStreamErrorExitCode(error, request)))
-  // A command needs only one process, so no spare is started.
-  const supervisor = createSupervisor({ fork: host.fork, clock: systemClock, spares: 0, keep: 1 })
+  // Most commands need only one process, so no spare is started. The runs of an outside program
+  // need several at a time, and starting them again for later runs would delay the current ones.
+  const keep = countConcurrentTrials()
+  const supervisor = createSupervisor({ fork: host.fork, clock: systemClock, spares: 0, keep })
   let activeJob: LabProcessJobHandle<unknown> | null = null
   process.on('SIGINT', () => interrupt(activeJob, host))
   const context: CliCommandContext = {
