@@ -6,9 +6,9 @@ import path from 'node:path'
 import type { Admin } from 'kafkajs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { serveLab } from '../live/serve-lab.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { hasToolchain } from '../support/toolchains.ts'
+import { hasToolchain, javaVariables } from '../support/toolchains.ts'
 import { Client, sleep } from './programs/client.ts'
 
 const hasJava = hasToolchain('java')
@@ -17,7 +17,7 @@ const patience = { timeout: 150_000, interval: 250 }
 
 async function createExample(template: string) {
   const folder = path.join(createTestFolder('orrery-example-test-'), 'example')
-  expect((await runOrreryCli('new', folder, '--template', template)).code).toBe(0)
+  expect((await runCommand('new', folder, '--template', template)).code).toBe(0)
   const readme = readFileSync(path.join(folder, 'README.md'), 'utf8')
   const listBlocks = (language: string): string[] =>
     [...readme.matchAll(/```(\w+)\n(.*?)```/gs)].flatMap((it) => (it[1] === language ? it[2]! : []))
@@ -29,7 +29,11 @@ async function createExample(template: string) {
 
 /** Stands for the README's second terminal. */
 function openShell(cwd: string, variables: Record<string, string>) {
-  const shell = spawn('sh', { cwd, env: { ...process.env, ...variables }, detached: true })
+  const shell = spawn('sh', {
+    cwd,
+    env: { ...process.env, ...javaVariables, ...variables },
+    detached: true,
+  })
   const closed = once(shell, 'close')
   let output = ''
   let isOpen = true

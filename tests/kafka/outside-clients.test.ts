@@ -99,14 +99,17 @@ describe.for(['python', 'java'] as const)(
   },
 )
 
-test('kafka-go writes to a live lab and reads from it', {
-  tags: ['slow'],
-  timeout: 600_000,
-  skip: !hasToolchain('go'),
-}, async () => {
-  const folder = buildProject('go', path.join(import.meta.dirname, 'clients', 'go'))
-  const lab = await serveLab('stream-windows')
-  const { stdout } = await promisify(execFile)(path.join(folder, 'program'), [lab.kafka])
-  expect(stdout).toBe('one\none\n')
-  await lab.stop()
-})
+test.runIf(hasToolchain('go'))(
+  'kafka-go writes to a live lab and reads from it',
+  {
+    tags: ['slow'],
+    timeout: 600_000,
+  },
+  async () => {
+    const folder = buildProject('go', path.join(import.meta.dirname, 'clients', 'go'))
+    const lab = await serveLab('stream-windows')
+    const { stdout } = await promisify(execFile)(path.join(folder, 'program'), [lab.kafka])
+    expect(stdout).toBe('one\none\n')
+    await lab.stop()
+  },
+)

@@ -1,31 +1,33 @@
+// @module-tag real-time
 /** A Kafka client with default settings replaces a service of partitioned-log. */
 
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
-import { runProgram } from '../live/run-program.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { replayProgramRun, runProgram } from '../live/run-program.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
-import { createTestFolder } from '../support/temporary-files.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const run = ['run', 'partitioned-log', '--scenario', 'pause', '--no-scenario-faults']
 const node = `'${process.execPath}'`
+
+const options = { tags: ['slow'], timeout: 240_000, concurrent: true }
+const folder = createSuiteFolder('orrery-kafka-test-')
 
 const crashAt = (target: string, side: string, point: string): string[] => [
   '--fault',
   JSON.stringify({ kind: 'crash', target, when: { side, point, nth: 1 }, restartAfterMs: 300 }),
 ]
 
-describe.runIf(requiresPosix())('run --service', { tags: ['slow'], timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('run --service', options, () => {
   const crashBeforeCommit = ['--set', 'readers=1', ...crashAt('ledger', 'before', 'commitOffset')]
 
   test('a consumer continues after a crash, and its run replays', async (context) => {
-    const file = path.join(createTestFolder('orrery-kafka-test-'), 'run.orrery')
+    const file = path.join(folder, 'run.orrery')
     const program = `ledger=${node} kafka-ledger.mjs`
     const flags = [...crashBeforeCommit, '--save', file]
     expect((await runProgram(context, program, ...run, ...flags)).verdict.result).toBe('passed')
-    const { out, error } = await runOrreryCli('replay', file, '--approve-code', '--json')
-    expect(JSON.parse(out).verdict, error).toBe('identical')
+    expect(await replayProgramRun(file)).toBe('identical')
   })
 
   test('a consumer fails if it applies a record again after a lost commit', async (context) => {
@@ -43,7 +45,7 @@ describe.runIf(requiresPosix())('run --service', { tags: ['slow'], timeout: 240_
   })
 })
 
-describe.runIf(requiresPosix())('sweep --service', { tags: ['slow'], timeout: 240_000 }, () => {
+describe.runIf(requiresPosix())('sweep --service', options, () => {
   test.for([
     ['bank', 'publish:movements'],
     ['ledger', 'commitOffset:movements'],

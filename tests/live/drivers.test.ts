@@ -11,7 +11,9 @@ const languages = (['python', 'go', 'java'] as const).filter(hasToolchain)
 const commands: Readonly<Record<StarterLanguage, readonly string[]>> = {
   python: ['.venv/bin/python use_psycopg.py', '.venv/bin/python use_asyncpg.py'],
   go: ['./program'],
-  java: ["java -ea -Duser.timezone=Asia/Tokyo -cp 'target/classes:target/dependency/*' UseJdbc"],
+  java: [
+    "java -XX:TieredStopAtLevel=1 -ea -Duser.timezone=Asia/Tokyo -cp 'target/classes:target/dependency/*' UseJdbc",
+  ],
 }
 
 function runProgram(language: StarterLanguage, command: string, url = ''): Promise<string> {

@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** A program reaches no server that the shell or a `.env` file names, except with `--env`. */
 
 import { once } from 'node:events'
@@ -7,10 +8,9 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest'
 import type { ProgramVerdict } from '../../app/simulation/judging/exercise/program-report.ts'
-import { runOrreryCli, runOrreryCliIn } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { programsFolder } from './run-program.ts'
+import { programsFolder, runProgramCommand, skipIfBusy } from './run-program.ts'
 
 const command = `'${process.execPath}' '${programsFolder}/configured.mjs'`
 const service = ['--service', `receiver=${command}`]
@@ -28,7 +28,7 @@ async function startMock() {
 /** Returns a folder with a `.env` file as Windows saves it, and with the lab in `lab`. */
 async function createProject(...lines: string[]): Promise<string> {
   const folder = createTestFolder('orrery-addresses-')
-  await runOrreryCli('new', path.join(folder, 'lab'), '--template', 'webhook')
+  await runProgramCommand(folder, 'new', 'lab', '--template', 'webhook')
   const settings = JSON.parse(readFileSync(path.join(folder, 'lab/settings.json'), 'utf8'))
   writeFiles(folder, {
     '.env': `\ufeff${['# The settings of the service', ...lines].join('\r\n')}`,
@@ -42,12 +42,11 @@ function setShellVariables(variables: Record<string, string>): void {
   onTestFinished(() => void vi.unstubAllEnvs())
 }
 
-async function judge({ skip }: TestContext, folder: string, ...args: string[]) {
-  const { code, out, error } = await runOrreryCliIn(folder, ...args, '--json')
+async function judge(context: TestContext, folder: string, ...args: string[]) {
+  const { code, out, error } = await runProgramCommand(folder, ...args, '--json')
   expect(out, error).toMatch(/^\{/)
   const { verdict }: { verdict: ProgramVerdict } = JSON.parse(out)
-  if (verdict.result === 'withheld' && ['overload', 'latency'].includes(verdict.cause))
-    skip(verdict.reason)
+  skipIfBusy(context, verdict)
   return { code, verdict, error }
 }
 
@@ -105,7 +104,7 @@ describe.runIf(requiresPosix())('the addresses of a program', { timeout: 120_000
     const production = await startMock()
     const folder = await createProject(`MAILER_URL=${production.url}`)
     const program = `receiver=set -a; . ./.env; ${command}`
-    const { code, error } = await runOrreryCliIn(folder, 'sweep', './lab', '--service', program)
+    const { code, error } = await runProgramCommand(folder, 'sweep', './lab', '--service', program)
     expect([code, production.connections]).toEqual([2, 0])
     expect(error).toMatch(/The command lets a .env file override .* MAILER_URL in .env/)
   })

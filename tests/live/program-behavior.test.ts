@@ -1,11 +1,12 @@
+// @module-tag real-time
 /** An outside program streams, pauses, and stops as a service of the lab does. */
 
+import { mkdtempSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, type TestContext, test } from 'vitest'
-import { runOrreryCli } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
-import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { runProgram, selectProgram } from './run-program.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
+import { replayProgramRun, runProgram, selectProgram } from './run-program.ts'
 
 const reader = `import { createServer } from 'node:http'
 import { Readable } from 'node:stream'
@@ -54,6 +55,8 @@ handle('stream', async () => {
   ].join()
 })`
 
+const suiteFolder = createSuiteFolder('orrery-program-test-')
+
 interface Experiment {
   readonly method: string
   /** The fields of the load, and the faults, as code. */
@@ -65,7 +68,7 @@ interface Experiment {
 
 async function judge(context: TestContext, experiment: Experiment) {
   const { method, load, faults = '', feed = '{}', expected } = experiment
-  const folder = createTestFolder('orrery-program-test-')
+  const folder = mkdtempSync(path.join(suiteFolder, 'test-'))
   const lab = path.join(folder, 'lab')
   writeFiles(lab, {
     'lab.ts': `import { burst, lab, pause, scenario, stop } from 'orrery'
@@ -92,9 +95,7 @@ export default [
   })
   const file = path.join(folder, 'run.orrery')
   const { verdict } = await runProgram(context, selectProgram('feed'), 'run', lab, '--save', file)
-  const { out, error } = await runOrreryCli('replay', file, '--approve-code', '--json')
-  const replayed = JSON.parse(out)
-  expect(replayed.verdict, error).toBe('identical')
+  expect(await replayProgramRun(file)).toBe('identical')
   return verdict
 }
 
@@ -103,48 +104,52 @@ const read = (route: string, startMs: number): Pick<Experiment, 'method' | 'load
   load: `startMs: ${startMs}, payload: () => ({ path: '${route}' })`,
 })
 
-describe.runIf(requiresPosix())('an outside program', { timeout: 240_000 }, () => {
-  const slow = { tags: ['slow'] }
-  const passed = { result: 'passed' }
+describe.runIf(requiresPosix())(
+  'an outside program',
+  { timeout: 240_000, concurrent: true },
+  () => {
+    const slow = { tags: ['slow'] }
+    const passed = { result: 'passed' }
 
-  test('sends and receives streams, and notices when they end early', slow, async (context) => {
-    const expected = 'data: first,unsubscribed,true,terminated,relayed,released'
-    expect(await judge(context, { method: 'stream', load: 'startMs: 100', expected })).toEqual(
-      passed,
-    )
-  })
-
-  test(
-    'receives an upload as it is written, and notices if it is aborted',
-    slow,
-    async (context) => {
-      const expected = 'ab,TimeoutError,unsubscribed'
-      expect(await judge(context, { method: 'upload', load: 'startMs: 100', expected })).toEqual(
+    test('sends and receives streams, and notices when they end early', slow, async (context) => {
+      const expected = 'data: first,unsubscribed,true,terminated,relayed,released'
+      expect(await judge(context, { method: 'stream', load: 'startMs: 100', expected })).toEqual(
         passed,
       )
-    },
-  )
+    })
 
-  test('does not run during a pause', slow, async (context) => {
-    const faults = "pause('feed').from(500).until(3000)"
-    const experiment = { ...read('/gap', 3100), faults, expected: 'paused' }
-    expect(await judge(context, experiment)).toEqual(passed)
-  })
-
-  test('finishes a request after SIGTERM', slow, async (context) => {
-    const faults = "stop('feed', { drainMs: 2900 }).at(1000)"
-    const experiment = { ...read('/shutdown', 100), faults, expected: 'drained' }
-    expect(await judge(context, experiment)).toEqual(passed)
-  })
-
-  test('gets no verdict if it does not connect to its database', slow, async (context) => {
-    const experiment = { ...read('/unsubscribed', 100), expected: 'unsubscribed' }
-    const load = `${experiment.load}, everyMs: 500`
-    expect(await judge(context, { ...experiment, load, feed: '{ database: true }' })).toMatchObject(
-      {
-        result: 'withheld',
-        reason: expect.stringContaining("did not connect to Orrery's database"),
+    test(
+      'receives an upload as it is written, and notices if it is aborted',
+      slow,
+      async (context) => {
+        const expected = 'ab,TimeoutError,unsubscribed'
+        expect(await judge(context, { method: 'upload', load: 'startMs: 100', expected })).toEqual(
+          passed,
+        )
       },
     )
-  })
-})
+
+    test('does not run during a pause', slow, async (context) => {
+      const faults = "pause('feed').from(500).until(3000)"
+      const experiment = { ...read('/gap', 3100), faults, expected: 'paused' }
+      expect(await judge(context, experiment)).toEqual(passed)
+    })
+
+    test('finishes a request after SIGTERM', slow, async (context) => {
+      const faults = "stop('feed', { drainMs: 2900 }).at(1000)"
+      const experiment = { ...read('/shutdown', 100), faults, expected: 'drained' }
+      expect(await judge(context, experiment)).toEqual(passed)
+    })
+
+    test('gets no verdict if it does not connect to its database', slow, async (context) => {
+      const experiment = { ...read('/unsubscribed', 100), expected: 'unsubscribed' }
+      const load = `${experiment.load}, everyMs: 500`
+      expect(
+        await judge(context, { ...experiment, load, feed: '{ database: true }' }),
+      ).toMatchObject({
+        result: 'withheld',
+        reason: expect.stringContaining("did not connect to Orrery's database"),
+      })
+    })
+  },
+)

@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** Nothing that Orrery shows or saves has a credential of an outside program or of its lab. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs'
@@ -10,6 +11,7 @@ import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { listDecodedTexts } from '../../workers/live/replace-in-live-input.ts'
 import { runOrreryCliIn } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 import { programsFolder } from './run-program.ts'
 
@@ -111,7 +113,7 @@ async function runWithoutLeak({ skip }: TestContext, files: object, ...args: str
   for (const [name] of saved.filter(([name]) => name !== 'empty'))
     expect(statSync(path.join(folder, 'saved', name!)).mode & 0o777, name).toBe(0o600)
   const repeat = async (...flags: string[]): Promise<string> =>
-    (await runOrreryCliIn(folder, 'replay', 'saved/bug.orrery', '--approve-code', ...flags)).out
+    (await runCommandIn(folder, 'replay', 'saved/bug.orrery', '--approve-code', ...flags)).out
   return { out, error, report: read('bug.md'), replay: JSON.parse(replay), repeat }
 }
 

@@ -1,13 +1,19 @@
+// @module-tag real-time
 /** `exercise --service` passes correct programs, fails wrong ones, and otherwise says why not. */
 
 import path from 'node:path'
 import { describe, expect, type TestContext, test } from 'vitest'
 import { showsLostUpdate } from '../../app/model/protocol/story-types.ts'
 import type { ProgramReport } from '../../app/simulation/judging/exercise/program-report.ts'
-import { runOrreryCli } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
-import { exercises, runProgram, type Service, selectProgram } from './run-program.ts'
+import {
+  exercises,
+  replayProgramRun,
+  runProgram,
+  type Service,
+  selectProgram,
+} from './run-program.ts'
 
 function grade(context: TestContext, service: Service, design: string, ...flags: string[]) {
   const program = selectProgram(service, design)
@@ -17,14 +23,12 @@ function grade(context: TestContext, service: Service, design: string, ...flags:
 const options = { timeout: 900_000, tags: ['slow'] }
 
 describe.runIf(requiresPosix())('a program', options, () => {
+  // `starter-programs.test.ts` passes the usual designs of order, ledger, and billing.
   test.for<[Service, string]>([
-    ['order', 'correct'],
     ['order', 'idle-transaction'],
     ['account', 'correct'],
-    ['ledger', 'correct'],
     ['ledger', 'one-statement'],
     ['fulfilment', 'correct'],
-    ['billing', 'correct'],
   ])('passes as %s with the design %s', async ([service, design], context) => {
     const { verdict, trials } = await grade(context, service, design)
     expect(verdict).toEqual({ result: 'passed' })
@@ -32,22 +36,16 @@ describe.runIf(requiresPosix())('a program', options, () => {
   })
 
   // `program-mistakes.test.ts` has the other mistakes.
-  test.for<[Service, string, RegExp]>([
-    ['order', 'dual-write', /0 events were published/],
-    ['account', 'local-lock', /credited twice/],
-    ['ledger', 'ack-first', /It was acknowledged/],
-    ['billing', 'no-tombstone', /payment is authorized/],
-  ])('fails as %s with the design %s', async ([service, design, because], context) => {
+  test('fails without a tombstone, and its saved run replays', async (context) => {
     const file = path.join(createTestFolder('orrery-program-test-'), 'failure.orrery')
-    const { verdict, story } = await grade(context, service, design, '--save', file)
+    const { verdict, story } = await grade(context, 'billing', 'no-tombstone', '--save', file)
     expect(verdict).toMatchObject({
       result: 'failed',
-      failure: { because: expect.stringMatching(because) },
+      failure: { because: expect.stringMatching(/payment is authorized/) },
     })
     // The history links the late command to its commit, and marks that link as a guess.
-    if (design === 'no-tombstone') expect(JSON.stringify(story)).toContain('"matched"')
-    const replayed = await runOrreryCli('replay', file, '--json', '--approve-code')
-    expect(JSON.parse(replayed.out).verdict, replayed.error).toBe('identical')
+    expect(JSON.stringify(story)).toContain('"matched"')
+    expect(await replayProgramRun(file)).toBe('identical')
   })
 
   test('sees both requests of its lost update', async (context) => {

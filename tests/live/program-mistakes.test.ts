@@ -1,21 +1,27 @@
+// @module-tag real-time
 /**
  * The likeliest mistakes in each exercise with starters fail for their own reasons. One failed run
  * decides a verdict, so each mistake gets only the run of the exercise's plan that is meant for it.
  */
 
-import { describe, expect, test } from 'vitest'
+import { describe, test } from 'vitest'
 import type { ProgramTrial } from '../../app/model/protocol/program-types.ts'
 import { createExerciseJudge } from '../../workers/cli/program/grade-program.ts'
 import type { CliCommandContext } from '../../workers/cli/resolve-run-arguments.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
-import { supervisor } from '../support/shared-supervisor.ts'
 import { labsFolder } from '../support/test-scope.ts'
-import { exercises, programsFolder, type Service } from './run-program.ts'
+import {
+  exercises,
+  programSupervisor,
+  programsFolder,
+  type Service,
+  skipIfBusy,
+} from './run-program.ts'
 
 /** The terminal receives only notices about credentials, which these programs do not send. */
-const context = {
-  supervisor,
+const commandContext = {
+  supervisor: programSupervisor,
   folder: labsFolder,
   setActiveJob() {},
 } as unknown as CliCommandContext
@@ -88,25 +94,27 @@ const mistakes: [service: Service, design: string, trial: string, because: RegEx
 describe.runIf(requiresPosix())('a program', { timeout: 300_000, tags: ['slow'] }, () => {
   test.concurrent.for(mistakes)(
     'fails as %s with the design %s in the run %s',
-    async ([service, design, description, because], { skip }) => {
+    async ([service, design, description, because], context) => {
+      const { expect } = context
       const [id, exerciseId] = exercises[service]
       const lab = readLabFiles(labsFolder, id)
-      const described = (await supervisor.describe(lab)).lab!
+      const described = (await programSupervisor.describe(lab)).lab!
       const exercise = described.exercises.find(({ id }) => id === exerciseId)!
       const command = `'${process.execPath}' ${service}.mjs ${design}`
       const program = { service, command, folder: programsFolder }
-      const judge = await createExerciseJudge(context, { lab, exercise }, program)
+      const judge = await createExerciseJudge(commandContext, { lab, exercise }, program)
       const descriptions = judge.plan.trials.map(describeTrial)
       expect(descriptions).toContain(description)
       const trial = judge.plan.trials[descriptions.lastIndexOf(description)]!
       await judge.runReference(trial)
-      const { verdict } = await judge.runTrial(trial).done
-      if (verdict.result === 'withheld' && ['overload', 'latency'].includes(verdict.cause))
-        skip(verdict.reason)
+      const { verdict, ended } = await judge.runTrial(trial).done
+      skipIfBusy(context, verdict)
       expect(verdict).toMatchObject({
         result: 'failed',
         failure: { because: expect.stringMatching(because) },
       })
+      const repeated = await programSupervisor.run(ended!.spec).done
+      expect(repeated.result.fingerprint).toBe(ended!.done.result.fingerprint)
     },
   )
 })

@@ -1,99 +1,32 @@
+// @module-tag real-time
 /** The templates for outside programs test one with only a few settings. */
 
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
+import type { TemplateName } from '../../workers/cli/args/template.ts'
 import type { ProgramSweepReport } from '../../workers/cli/program/create-sweep-report.ts'
-import { runOrreryCli, runOrreryCliIn, spawnOrreryCli } from '../support/build.ts'
+import { spawnOrreryCli } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
-import { createTestFolder } from '../support/temporary-files.ts'
-import { programsFolder, runProgram, selectProgram } from './run-program.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
+import { createTemplateLab } from './create-template-lab.ts'
+import { programsFolder, runProgram, runProgramCommand, selectProgram } from './run-program.ts'
 
 const slow = { tags: ['slow'] }
+/** A sweep needs the computer to itself, but single runs mostly wait. */
+const single = { ...slow, concurrent: true }
 
-async function createLab(template: string, changes: object = {}): Promise<string> {
-  const lab = path.join(createTestFolder('orrery-template-test-'), 'lab')
-  expect((await runOrreryCli('new', lab, '--template', template)).code).toBe(0)
-  const file = path.join(lab, 'settings.json')
-  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }))
-  return lab
-}
+const suiteFolder = createSuiteFolder('orrery-template-test-')
+const createLab = (template: TemplateName, changes?: object): string =>
+  createTemplateLab(suiteFolder, template, changes)
 
 const receiver = (design: string) => selectProgram('receiver', design)
 const sweep = runProgram<ProgramSweepReport>
 
 describe.runIf(requiresPosix())('the settings', { timeout: 120_000 }, () => {
-  test.for([
-    [{ route: '/webhook' }, /"route" in settings.json must be a method and a path/],
-    [{ effectQuery: 'select 1' }, /unknown setting "effectQuery"/],
-    [{ payload: { id: 'evt_1' } }, /must contain \{id\}/],
-    [{ headers: { a: '{signatur}' } }, /"headers" .* placeholder \{signatur\}.*\{signature\}/],
-    [{ headers: { a: '旦' } }, /"headers" in settings.json must be .* ASCII/],
-    [{ signedText: '{payload}' }, /"signedText" .* placeholder \{payload\}/],
-    [{ payload: ['{id}', 'v{verison}'] }, /"payload" .* placeholder \{verison\}/],
-    [{ payload: ['{id}', 'see {constructor}'] }, /"payload" .* placeholder \{constructor\}/],
-    [{ payload: ['{id}', '{signature}'] }, /"payload" .* placeholder \{signature\}/],
-    [{ payload: ['{id}', '{accountId}'] }, /"payload" .* placeholder \{accountId\}/],
-    [{ payload: ['{id}', 'for {event_id}'] }, /placeholder \{event_id\}.*write \\u007bevent_id\}/],
-    [{ payload: ['{id}', '{event.id}'] }, /"payload" .* placeholder \{event\.id\}/],
-    [{ payload: ['{{id}}'] }, /"payload" .* placeholder \{\{id\}\}/],
-  ] as const)('rejects %j', async ([changes, message]) => {
-    const { code, error } = await runOrreryCli('run', await createLab('webhook', changes))
-    expect([code, error]).toEqual([1, expect.stringMatching(message)])
-  })
-
-  test.for([
-    ['a byte order mark and CRLF', (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`],
-    ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
-  ] as [string, (text: string) => string | Buffer][])('can have %s', async ([, encode]) => {
-    const lab = await createLab('job')
-    const file = path.join(lab, 'settings.json')
-    writeFileSync(file, encode(JSON.stringify({ route: 'nächtlich' }, null, 2)))
-    expect((await runOrreryCli('run', lab)).error).toMatch(/"route" in settings.json must be/)
-  })
-
-  test('the job also rejects every unknown placeholder', async () => {
-    const lab = await createLab('job', { payload: ['{id}', 'Dear {name}'] })
-    expect((await runOrreryCli('run', lab)).error).toContain('unknown placeholder {name}')
-  })
-
-  test('names the line of invalid JSON, and the option that the lab needs', async () => {
-    const lab = await createLab('job')
-    expect((await runOrreryCli('run', lab)).error).toContain('--service job=COMMAND')
-    writeFileSync(path.join(lab, 'settings.json'), '{\n"route": "POST /run",\n}')
-    expect((await runOrreryCli('run', lab)).error).toMatch(
-      /settings.json is not valid JSON at line 3/,
-    )
-  })
-
-  test.for([
-    ['webhook', 'receiver'],
-    ['job', 'job'],
-  ] as const)('%s sends numbers and text as they are written', async ([template, service]) => {
-    const lab = await createLab(template, {
-      id: 'a{number}',
-      payload: 'PAYLOAD',
-      headers: 'HEADERS',
-    })
-    const rest = String.raw`"n":820982911946154508,"2":[10.50,1e3],"1":"Dear \u007bname}, {} {a: 1} \u007bid} ë"`
-    const file = path.join(lab, 'settings.json')
-    const text = readFileSync(file, 'utf8')
-      .replace('"PAYLOAD"', `{ "id": "{id}",\r\n ${rest} }`)
-      .replace('"HEADERS"', '{ "x-shop": 820982911946154508 }')
-    writeFileSync(file, text)
-    const { error } = await runOrreryCliIn(
-      programsFolder,
-      'run',
-      lab,
-      '--service',
-      `${service}='${process.execPath}' echo.mjs`,
-    )
-    expect(error.replace(/"a\d+"/, 'ID')).toContain(`820982911946154508 {"id":ID,${rest}}`)
-  })
-
-  test('tells the effects of a job apart by all their columns', slow, async (context) => {
+  test('tells the effects of a job apart by all their columns', single, async (context) => {
     const effectsQuery = `select r.id, i.id, '{}'::jsonb from runs r join invoices i on i.run_id = r.id`
-    const lab = await createLab('job', { effectsQuery })
+    const lab = createLab('job', { effectsQuery })
     const { verdict } = await runProgram(
       context,
       `job='${process.execPath}' invoices.mjs`,
@@ -101,15 +34,6 @@ describe.runIf(requiresPosix())('the settings', { timeout: 120_000 }, () => {
       lab,
     )
     expect(verdict).toEqual({ result: 'passed' })
-  })
-
-  test('a program that never starts is an error for run', async () => {
-    const { code, error } = await runOrreryCli(
-      'run',
-      await createLab('job'),
-      '--service=job=exit 7',
-    )
-    expect([code, error]).toEqual([1, expect.stringContaining('exited with code 7 before')])
   })
 
   test.for([
@@ -126,8 +50,8 @@ describe.runIf(requiresPosix())('the settings', { timeout: 120_000 }, () => {
       'passed',
       /./,
     ],
-  ] as const)('with %j, the result is %s', slow, async ([changes, result, text], context) => {
-    const lab = await createLab('webhook', changes)
+  ] as const)('with %j, the result is %s', single, async ([changes, result, text], context) => {
+    const lab = createLab('webhook', changes)
     const { verdict } = await runProgram(context, receiver('correct'), 'run', lab)
     expect([verdict.result, JSON.stringify(verdict).replaceAll('\\', '')]).toEqual([
       result,
@@ -137,29 +61,33 @@ describe.runIf(requiresPosix())('the settings', { timeout: 120_000 }, () => {
 })
 
 describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
-  test('sends one delivery to a program that uses another database', async (context) => {
-    const lab = await createLab('webhook')
+  test('sends one delivery to a program that uses another database', single, async (context) => {
+    const lab = createLab('webhook')
     const report = await sweep(context, receiver('other-database'), 'sweep', lab)
-    expect(report.verdict).toMatchObject({ result: 'withheld', reason: /did not connect/ })
+    expect(report.verdict).toMatchObject({
+      result: 'withheld',
+      reason: expect.stringMatching(/did not connect/),
+    })
     expect(report.runs).toHaveLength(1)
     expect(report.output.filter(({ text }) => text.startsWith('received'))).toHaveLength(1)
   })
 
-  test('names a broken query even if another requirement fails', slow, async (context) => {
-    const lab = await createLab('webhook', { effectsQuery: 'select event_id from credit' })
-    const report = await sweep(context, receiver('last-arrival-wins'), 'sweep', lab)
-    expect(report.verdict).toMatchObject({ failure: { checkId: 'latest-version' } })
-    expect(report.notTried[0]).toMatch(/takes effect twice.*"credit" does not exist/)
-  })
-
-  test('accepts a program that connects after its first response', slow, async (context) => {
-    const lab = await createLab('webhook')
+  test('accepts a program that connects after its first response', single, async (context) => {
+    const lab = createLab('webhook')
     const { verdict } = await runProgram(context, receiver('connect-late'), 'run', lab)
     expect(verdict.result).toBe('passed')
   })
 
+  test('finds the bug of last-arrival-wins, and names a broken query', slow, async (context) => {
+    const lab = createLab('webhook', { effectsQuery: 'select event_id from credit' })
+    const report = await sweep(context, receiver('last-arrival-wins'), 'sweep', lab)
+    expect(report.verdict).toMatchObject({ failure: { checkId: 'latest-version' } })
+    expect(report.runs[report.decisiveRun]!.faults).not.toMatchObject([{ kind: 'crash' }])
+    expect(report.notTried[0]).toMatch(/takes effect twice.*"credit" does not exist/)
+  })
+
   test('passes a correct program after a crash around each step', slow, async (context) => {
-    const report = await sweep(context, receiver('correct'), 'sweep', await createLab('webhook'))
+    const report = await sweep(context, receiver('correct'), 'sweep', createLab('webhook'))
     expect(report.verdict.result).toBe('passed')
     const passed = report.runs.filter(({ result }) => result === 'passed')
     expect(new Set(passed.map(({ seed }) => seed)).size).toBe(5)
@@ -180,25 +108,31 @@ describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
 
   test.for([
     ['check-first', 'no-repeated-effect', false],
-    ['last-arrival-wins', 'latest-version', false],
-    ['claim-alone', 'no-lost-event', true],
     ['respond-first', 'no-lost-event', true],
   ] as const)('finds the bug of %s', slow, async ([design, checkId, needsCrash], context) => {
-    const report = await sweep(context, receiver(design), 'sweep', await createLab('webhook'))
+    const seeds = needsCrash ? ['--seeds=1'] : []
+    const report = await sweep(context, receiver(design), 'sweep', createLab('webhook'), ...seeds)
     expect(report.verdict).toMatchObject({ result: 'failed', failure: { checkId } })
     const { faults } = report.runs[report.decisiveRun]!
     expect(faults.some(({ kind }) => kind === 'crash')).toBe(needsCrash)
     expect(report.repetitions).not.toBeNull()
   })
 
-  test('shows the history of the lost event if IDs are numbers', slow, async (context) => {
-    const lab = await createLab('webhook', { id: '{number}' })
-    const file = path.join(lab, 'bug.md')
-    await sweep(context, receiver('claim-alone'), 'sweep', lab, '--seeds=1', '--report', file)
-    const [, id, history] = /History of (\d+)\n(.*)/s.exec(readFileSync(file, 'utf8'))!
-    expect(history).toMatch(new RegExp(`provider → receiver.*id: ${id}\\b`))
-    expect(history).toMatch(/receiver#\d crashes.*insert into events.* ⇒ 0 rows/s)
-  })
+  test(
+    'finds the bug of claim-alone, with its history if IDs are numbers',
+    slow,
+    async (context) => {
+      const lab = createLab('webhook', { id: '{number}' })
+      const file = path.join(lab, 'bug.md')
+      const flags = ['--seeds=1', '--report', file]
+      const report = await sweep(context, receiver('claim-alone'), 'sweep', lab, ...flags)
+      expect(report.verdict).toMatchObject({ failure: { checkId: 'no-lost-event' } })
+      expect(report.runs[report.decisiveRun]!.faults).toMatchObject([{ kind: 'crash' }])
+      const [, id, history] = /History of (\d+)\n(.*)/s.exec(readFileSync(file, 'utf8'))!
+      expect(history).toMatch(new RegExp(`provider → receiver.*id: ${id}\\b`))
+      expect(history).toMatch(/receiver#\d crashes.*insert into events.* ⇒ 0 rows/s)
+    },
+  )
 
   test('crashes a consumer after its call to another service', slow, async (context) => {
     const program = selectProgram('fulfilment', 'no-key')
@@ -212,7 +146,7 @@ describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
     'finds a lease that expires during a pause, and saves the failure',
     slow,
     async (context) => {
-      const lab = await createLab('job')
+      const lab = createLab('job')
       const folder = path.dirname(lab)
       const files = ['-o', path.join(folder, 'bug.orrery'), '--report', path.join(folder, 'bug.md')]
       const report = await sweep(context, selectProgram('job'), 'sweep', lab, '--seeds=1', ...files)
@@ -225,7 +159,7 @@ describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
       expect(markdown).not.toContain('job.mjs')
 
       rmSync(lab, { recursive: true })
-      const { out } = await runOrreryCliIn(folder, 'replay', 'bug.orrery', '--approve-code')
+      const { out } = await runProgramCommand(folder, 'replay', 'bug.orrery', '--approve-code')
       expect(out).toMatch(/identical.*has 6 effects instead of 3.*History of 2026-01-01/s)
       const readHistory = (text: string) => /History of[^`]*/.exec(text)![0].trim().split(/\s+/)
       expect(readHistory(out)).toEqual(readHistory(markdown))
@@ -234,7 +168,7 @@ describe.runIf(requiresPosix())('sweep --service', { timeout: 400_000 }, () => {
 
   test('stops at Ctrl-C, and says what it has not tried', slow, async () => {
     const service = `receiver='${process.execPath}' '${programsFolder}/receiver.mjs'`
-    const child = spawnOrreryCli('sweep', await createLab('webhook'), '--service', service)
+    const child = spawnOrreryCli('sweep', createLab('webhook'), '--service', service)
     let out = ''
     child.stdout.on('data', (text) => (out += text))
     child.stderr.on('data', (text) => /Run 2 of/.test(text) && child.kill('SIGINT'))
@@ -247,38 +181,34 @@ describe.runIf(requiresPosix())('the template api', { timeout: 400_000 }, () => 
   const api = (design: string) => `api='${process.execPath}' transfers.mjs ${design}`
 
   test.for([
-    [{ values: [{ a: 1 }, { b: 1 }] }, /"values" in settings.json must be a list of objects/],
-    [{ values: [{ source: 1, target: 2 }] }, /"payload" .* placeholder \{cents\}/],
-    [{ refusalStatuses: [500] }, /statuses from 400 to 499/],
-    [{ headers: {} }, /must contain \{id\}/],
-    [{ effectsQuery: null, invariants: {} }, /nothing is tested/],
-  ] as const)('rejects %j', slow, async ([changes, message]) => {
-    const { code, error } = await runOrreryCli('run', await createLab('api', changes))
-    expect([code, error]).toEqual([1, expect.stringMatching(message)])
-  })
-
-  test.for([
     ['correct', {}, 'passed', /./],
     ['no-deduplication', {}, 'failed', /took effect \d times/],
     ['no-deduplication', { effectsQuery: null }, 'passed', /./],
     ['commit-refusal', {}, 'failed', /was refused, but it took effect/],
     ['correct', { refusalStatuses: [] }, 'failed', /status 422.* add it to refusalStatuses/],
     ['correct', { invariants: { a: 'select * from b' } }, 'withheld', /b.* does not exist/],
-  ] as const)('judges %s with %j as %s', slow, async ([design, changes, result, text], context) => {
-    // Only the first transfers are possible, whatever their order.
-    const values = [{ source: 'acct_1', target: 'acct_2', cents: 20 }]
-    const lab = await createLab('api', { values, ...changes })
-    const { verdict } = await runProgram(context, api(design), 'run', lab)
-    expect([verdict.result, JSON.stringify(verdict)]).toEqual([result, expect.stringMatching(text)])
-  })
+  ] as const)(
+    'judges %s with %j as %s',
+    single,
+    async ([design, changes, result, text], context) => {
+      // Only the first transfers are possible, whatever their order.
+      const values = [{ source: 'acct_1', target: 'acct_2', cents: 20 }]
+      const lab = createLab('api', { values, ...changes })
+      const { verdict } = await runProgram(context, api(design), 'run', lab)
+      expect([verdict.result, JSON.stringify(verdict)]).toEqual([
+        result,
+        expect.stringMatching(text),
+      ])
+    },
+  )
 
   test('finds a lost update, whose replay needs no lab', slow, async (context) => {
-    const lab = await createLab('api')
+    const lab = createLab('api')
     const file = path.join(path.dirname(lab), 'bug.orrery')
     const report = await sweep(context, api('no-lock'), 'sweep', lab, '-o', file)
     expect(report.verdict).toMatchObject({ failure: { checkId: 'invariant-2' } })
     rmSync(lab, { recursive: true })
-    const { out } = await runOrreryCli('replay', file, '--approve-code')
+    const { out } = await runProgramCommand(suiteFolder, 'replay', file, '--approve-code')
     expect(out).toMatch(/identical.*its query returned the row/s)
   })
 })
@@ -286,11 +216,6 @@ describe.runIf(requiresPosix())('the template api', { timeout: 400_000 }, () => 
 describe.runIf(requiresPosix())('the template consumer', { timeout: 400_000 }, () => {
   const consumer = (design: string) => `consumer='${process.execPath}' bookings.mjs ${design}`
   const kafka = { destination: { topic: 'payments', partitionKey: '{id}' } }
-
-  test('rejects a destination with the fields of both brokers', slow, async () => {
-    const lab = await createLab('consumer', { destination: { queue: 'a', topic: 'a' } })
-    expect((await runOrreryCli('run', lab)).error).toMatch(/"destination" .* must be an object/)
-  })
 
   test.for([
     ['correct', { destination: { exchange: 'billing', routingKey: 'paid' } }, 'passed', /./],
@@ -302,24 +227,23 @@ describe.runIf(requiresPosix())('the template consumer', { timeout: 400_000 }, (
     ['discard', { deadLetters: null }, 'passed', /./],
     ['correct --kafka', kafka, 'passed', /./],
     ['requeue --kafka', kafka, 'failed', /the failing message/],
-  ] as const)('judges %s with %j as %s', slow, async ([design, changes, result, text], context) => {
-    const lab = await createLab('consumer', changes)
-    const { verdict } = await runProgram(context, consumer(design), 'run', lab)
-    expect([verdict.result, JSON.stringify(verdict)]).toEqual([result, expect.stringMatching(text)])
-  })
+  ] as const)(
+    'judges %s with %j as %s',
+    single,
+    async ([design, changes, result, text], context) => {
+      const lab = createLab('consumer', changes)
+      const { verdict } = await runProgram(context, consumer(design), 'run', lab)
+      expect([verdict.result, JSON.stringify(verdict)]).toEqual([
+        result,
+        expect.stringMatching(text),
+      ])
+    },
+  )
 
   test('finds a message that a crash loses', slow, async (context) => {
-    const lab = await createLab('consumer', { failingPayload: null })
+    const lab = createLab('consumer', { failingPayload: null })
     const report = await sweep(context, consumer('acknowledge-first'), 'sweep', lab, '--seeds=1')
     expect(report.verdict).toMatchObject({ failure: { checkId: 'no-lost-message' } })
     expect(report.runs[report.decisiveRun]!.faults).toMatchObject([{ kind: 'crash' }])
   })
 })
-
-test('run --report writes a failure of simulated code', async () => {
-  const file = path.join(createTestFolder('orrery-template-test-'), 'bug.md')
-  await runOrreryCli('run', 'transactional-outbox', '--report', file)
-  expect(() => readFileSync(file)).toThrow()
-  await runOrreryCli('run', 'transactional-outbox', '--variant', 'naive', '--report', file)
-  expect(readFileSync(file, 'utf8')).toMatch(/^# A failure in .*Not met: .*Injected: .*## History/s)
-}, 120_000)

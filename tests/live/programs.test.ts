@@ -1,3 +1,4 @@
+// @module-tag real-time
 /** `run --service` puts an outside program in the place of a service of the user's own lab. */
 
 import { spawnSync } from 'node:child_process'
@@ -7,8 +8,9 @@ import path from 'node:path'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createSuiteFolder, createTestFolder, writeFiles } from '../support/temporary-files.ts'
-import { runProgram, selectProgram } from './run-program.ts'
+import { replayProgramRun, runProgram, selectProgram } from './run-program.ts'
 
 const folder = createSuiteFolder('orrery-program-test-')
 const lab = path.join(folder, 'lab')
@@ -16,7 +18,7 @@ const slow = { tags: ['slow'] }
 
 describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
   beforeAll(async () => {
-    expect((await runOrreryCli('new', lab)).code).toBe(0)
+    expect((await runCommand('new', lab)).code).toBe(0)
   }, 120_000)
 
   describe('with a program that charges twice', () => {
@@ -28,24 +30,23 @@ describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
       const failure = { checkId: 'no-duplicate-charge' }
       expect(verdict).toMatchObject({ result: 'failed', failure })
       expect(readFileSync(file, 'utf8')).not.toContain('payments.mjs')
-      const { out, error } = await runOrreryCli('replay', file, '--approve-code', '--json')
-      expect(JSON.parse(out).verdict, error).toBe('identical')
+      expect(await replayProgramRun(file)).toBe('identical')
     })
 
     test('a command that is added to the saved run does not start', slow, async ({ skip }) => {
-      skip(!existsSync(file))
+      skip(!existsSync(file), 'The previous test has saved no run.')
       const marker = path.join(folder, 'started')
       const edited = path.join(folder, 'edited.orrery')
       const field = '"service":"payments","handlers"'
       const text = JSON.stringify(JSON.parse(readFileSync(file, 'utf8')))
       expect(text).toContain(field)
       writeFileSync(edited, text.replace(field, `"command":"touch ${marker}",${field}`))
-      const { code, error } = await runOrreryCli('replay', edited, '--approve-code')
+      const { code, error } = await runCommand('replay', edited, '--approve-code')
       expect([code === 0, existsSync(marker)], error).toEqual([false, false])
     })
 
     test('grade finds no answer in the saved run', slow, async ({ skip }) => {
-      skip(!existsSync(file))
+      skip(!existsSync(file), 'The previous test has saved no run.')
       const submissions = path.join(createTestFolder('orrery-program-test-'), 'class')
       writeFiles(submissions, { 'ada.orrery': readFileSync(file) })
       const exercise = ['--lab', 'transactional-outbox', '--exercise', 'build-the-outbox']
@@ -59,9 +60,9 @@ describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
     slow,
     async (context) => {
       const other = path.join(createTestFolder('orrery-program-test-'), 'lab')
-      await runOrreryCli('new', other)
+      await runCommand('new', other)
       writeFiles(other, { 'services/payments.ts': "import 'mongodb'\n" })
-      const refused = await runOrreryCli('run', other)
+      const refused = await runCommand('run', other)
       expect(refused.out + refused.error).toContain('--service')
       const { verdict } = await runProgram(context, selectProgram('payments'), 'run', other)
       expect(verdict).toEqual({ result: 'passed' })
@@ -70,7 +71,7 @@ describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
 
   test("tells the program the parameters, with the lab's defaults for programs", slow, async () => {
     const program = ['--service', 'account=echo "[$APP_TIMEOUT_MS $APP_ATTEMPTS]"']
-    const { error } = await runOrreryCli('run', 'idempotency', '--set', 'attempts=3', ...program)
+    const { error } = await runCommand('run', 'idempotency', '--set', 'attempts=3', ...program)
     expect(error).toContain('[500 3]')
   })
 
@@ -83,7 +84,7 @@ describe.runIf(requiresPosix())('run --service', { timeout: 240_000 }, () => {
   })
 
   test('suggests the name of a service', slow, async () => {
-    const { code, error } = await runOrreryCli('run', lab, '--service', 'payment=true')
+    const { code, error } = await runCommand('run', lab, '--service', 'payment=true')
     expect([code, error]).toEqual([2, expect.stringContaining('payments')])
   })
 

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { expect, onTestFinished } from 'vitest'
 import type { LiveActivity, LiveAddresses } from '../../app/model/protocol/live-types.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
@@ -54,7 +54,7 @@ export async function serveLab(lab: string, ...flags: string[]) {
       child.kill('SIGINT')
       setTimeout(() => child.kill('SIGINT'), 5)
       expect((await exited)[0], errors).toBe(0)
-      const replayed = await runOrreryCli('replay', file, '--approve-code')
+      const replayed = await runCommand('replay', file, '--approve-code')
       expect(replayed.code, replayed.out + replayed.error).toBe(0)
       return errors
     },

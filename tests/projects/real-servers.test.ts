@@ -4,6 +4,7 @@
  */
 
 import { once } from 'node:events'
+import { rmSync } from 'node:fs'
 import http from 'node:http'
 import os from 'node:os'
 import path from 'node:path'
@@ -28,7 +29,7 @@ import {
   startExistingServers,
 } from '../servers/existing-servers.ts'
 import { requires } from '../support/prerequisites.ts'
-import { createSuiteFolder, createTestFolder, writeFiles } from '../support/temporary-files.ts'
+import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 import { editedCode } from './edited-code.ts'
 import { expectedEffects, publishers } from './expected-effects.ts'
 import { useLabExport } from './export-lab.ts'
@@ -86,7 +87,9 @@ describe.runIf(requires(canRun, 'PostgreSQL, RabbitMQ, and Redis servers'))(
       const exported = await exportLab(id, settings)
       expect(exported.obstacles).toEqual([])
       expect(Object.values(exported.files).join('\n')).not.toMatch(/['"]orrery\b/)
-      const folder = createTestFolder('orrery-project-')
+      // With the same path, the projects share the compiled code of their common files.
+      const folder = path.join(suiteFolder, 'project')
+      rmSync(folder, { recursive: true, force: true })
       writeProject(folder, exported.files)
       await sendRedisCommand('FLUSHALL')
       const virtualHost = exported.servers.includes('RabbitMQ') ? virtualHosts.pop() : ''

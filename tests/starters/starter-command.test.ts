@@ -19,7 +19,7 @@ import { starterLanguages } from '../../app/content/starters/starter-types.ts'
 import { version } from '../../package.json' with { type: 'json' }
 import { findOrreryCommand } from '../../workers/orrery-command.ts'
 import { createStarter, listStarters } from '../../workers/starters.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
@@ -29,7 +29,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 const outbox = ['transactional-outbox', 'build-the-outbox']
 const writeOutbox = (folder: string, ...flags: string[]) =>
-  runOrreryCli('starter', ...outbox, path.join(root, folder), ...flags)
+  runCommand('starter', ...outbox, path.join(root, folder), ...flags)
 const read = (...parts: string[]): string => readFileSync(path.join(root, ...parts), 'utf8')
 
 test.for(contracts)('the solutions of $exercise change only the main file', (contract) => {
@@ -47,7 +47,7 @@ test.for(contracts)('the solutions of $exercise change only the main file', (con
 test.for(contracts)('the README of $exercise names no TypeScript file', async (contract) => {
   const { lab, exercise, service } = contract
   const folder = path.join(root, exercise)
-  await runOrreryCli('starter', lab, exercise, '--language', 'other', folder)
+  await runCommand('starter', lab, exercise, '--language', 'other', folder)
   expect(readdirSync(folder)).toEqual(['README.md'])
   const readme = read(exercise, 'README.md')
   expect(readme).toMatch(/## Requirements\n\n- /)
@@ -86,7 +86,7 @@ test.for([
   { args: [...outbox, '--language', 'other', '--solution'], told: 'only for python, go and java' },
 ])('$args is refused with the valid choices', async ({ args, told }) => {
   const folder = path.join(root, 'refused')
-  const { code, error } = await runOrreryCli('starter', ...args, folder)
+  const { code, error } = await runCommand('starter', ...args, folder)
   expect(code).toBe(2)
   expect(error).toContain(told)
   expect(existsSync(folder)).toBe(false)

@@ -1,42 +1,49 @@
 // @module-tag real-time
 /** Follows the README of each template for an outside program. */
-import { exec } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { programTemplateNames } from '../../workers/cli/args/template.ts'
-import { runOrreryCli } from '../support/build.ts'
-import { createTestFolder } from '../support/temporary-files.ts'
-import { hasToolchain } from '../support/toolchains.ts'
+import { findOrreryCommand } from '../../workers/orrery-command.ts'
+import { judgeProgramIn } from '../live/run-program.ts'
+import { runCommand } from '../support/run-command.ts'
+import { createSuiteFolder } from '../support/temporary-files.ts'
+import { isThoroughTestRun } from '../support/test-scope.ts'
+import { hasToolchain, runToolchain } from '../support/toolchains.ts'
 
-const options = { tags: ['slow'], timeout: 1_200_000, skip: !hasToolchain('python') }
-const lintCommand =
-  '.venv/bin/pip install ruff==0.17.9 && .venv/bin/ruff check --select E,F,I && .venv/bin/ruff format --check'
+const suiteFolder = createSuiteFolder('orrery-template-')
+/** The first virtual environment that each setup has created. */
+const environments = new Map<string, string>()
 
-test.for(programTemplateNames)(
+async function setUp(folder: string, command: string): Promise<void> {
+  const key = command + readFileSync(path.join(folder, 'requirements.txt'), 'utf8')
+  const environment = path.join(folder, '.venv')
+  if (environments.has(key)) return symlinkSync(environments.get(key)!, environment)
+  await runToolchain(command, folder)
+  environments.set(key, environment)
+}
+
+test.runIf(hasToolchain('python')).for(programTemplateNames)(
   '%s fails when flawed, and passes when corrected',
-  options,
-  async (template, { skip }) => {
-    const cwd = path.join(createTestFolder('orrery-template-'), template)
-    await runOrreryCli('new', cwd, '--template', template)
-    const run = (command: string) =>
-      new Promise<{ code: number; text: string }>((resolve) =>
-        exec(command, { cwd }, (error, out, messages) =>
-          resolve({ code: Number(error?.code ?? 0), text: out + messages }),
-        ),
-      )
-    const readme = readFileSync(path.join(cwd, 'README.md'), 'utf8')
+  { tags: ['slow'], timeout: 1_200_000 },
+  async (template, context) => {
+    const folder = path.join(suiteFolder, template)
+    await runCommand('new', folder, '--template', template)
+    const readme = readFileSync(path.join(folder, 'README.md'), 'utf8')
     const [setup, sweep] = /```sh\n(.*?)\n```/s.exec(readme)![1]!.split('\n') as [string, string]
-    expect(await run(`${setup} && ${lintCommand}`)).toMatchObject({ code: 0 })
-    expect(await run(sweep)).toMatchObject({
-      code: 3,
-      text: expect.stringMatching(/Not met.*(twice|negative)/),
+    await setUp(folder, setup)
+    const [, orrery, service, program] = /^(.*) sweep \. --service (\w+)="(.*)"$/.exec(sweep)!
+    expect(orrery).toBe(findOrreryCommand())
+    const judge = (command: string, ...flags: string[]) =>
+      judgeProgramIn(context, folder, 'sweep', '.', '--service', `${service}=${command}`, ...flags)
+
+    expect((await judge(program!)).verdict).toMatchObject({
+      result: 'failed',
+      failure: { check: expect.stringMatching(/twice|negative/) },
     })
-    const corrected = await run(sweep.replace('flawed.py', 'corrected.py'))
-    skip(
-      corrected.code === 4 &&
-        /Inconclusive: (This computer|A client timed out)/.test(corrected.text),
-    )
-    expect(corrected).toMatchObject({ code: 0 })
+    // One seed leaves every race test, crash, and pause in the sweep.
+    const seeds = isThoroughTestRun ? [] : ['--seeds=1']
+    const corrected = await judge(program!.replace('flawed.py', 'corrected.py'), ...seeds)
+    expect(corrected.verdict).toEqual({ result: 'passed' })
   },
 )

@@ -4,6 +4,7 @@
  */
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { Terminal } from '../../workers/cli/output/terminal.ts'
 import { loadBundle } from '../../workers/code-cache.ts'
 import type * as CommandLine from '../../workers/command-line.bundle.ts'
@@ -29,22 +30,26 @@ function createStream() {
   return stream
 }
 
+/** Runs a command in the current working directory, without waiting for other commands. */
+export async function runCommandWith(
+  supervisor: Supervisor,
+  args: readonly string[],
+): Promise<CliTestOutput> {
+  const isRoot = process.cwd() === path.resolve(repositoryRoot)
+  if (!bundles.has(isRoot)) bundles.set(isRoot, loadBundle<typeof CommandLine>(bundleUrl))
+  const [out, error] = [createStream(), createStream()]
+  const code = await bundles.get(isRoot)!.executeCommand(args, {
+    terminal: new Terminal(out, error, process.env),
+    supervisor,
+    folder: path.join(repositoryRoot, 'patterns'),
+    setActiveJob() {},
+  })
+  return { code, out: out.text, error: error.text }
+}
+
 async function execute(cwd: string, args: readonly string[]): Promise<CliTestOutput> {
   process.chdir(cwd)
-  try {
-    const isRoot = cwd === path.resolve(repositoryRoot)
-    if (!bundles.has(isRoot)) bundles.set(isRoot, loadBundle<typeof CommandLine>(bundleUrl))
-    const [out, error] = [createStream(), createStream()]
-    const code = await bundles.get(isRoot)!.executeCommand(args, {
-      terminal: new Terminal(out, error, process.env),
-      supervisor,
-      folder: path.join(repositoryRoot, 'patterns'),
-      setActiveJob() {},
-    })
-    return { code, out: out.text, error: error.text }
-  } finally {
-    process.chdir(repositoryRoot)
-  }
+  return runCommandWith(supervisor, args).finally(() => process.chdir(repositoryRoot))
 }
 
 export function runCommandIn(cwd: string, ...args: readonly string[]): Promise<CliTestOutput> {

@@ -4,11 +4,12 @@
  * and a lot of time.
  */
 
-import { execFileSync, spawnSync } from 'node:child_process'
+import { exec, execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import { starterToolchains } from '../../app/content/starters/starter-toolchains.ts'
 import type { StarterLanguage } from '../../app/content/starters/starter-types.ts'
 import { requires } from './prerequisites.ts'
@@ -22,7 +23,7 @@ interface Toolchain {
 const toolchains: Readonly<Record<StarterLanguage, Toolchain>> = {
   python: {
     probe: 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 15))"',
-    build: 'python3 -m venv .venv && .venv/bin/pip install -q -r requirements.txt',
+    build: 'python3 -m venv .venv && .venv/bin/pip install -q --no-compile -r requirements.txt',
   },
   go: {
     probe: 'go list -f "{{context.ReleaseTags}}" runtime | grep -qF go1.27',
@@ -32,6 +33,21 @@ const toolchains: Readonly<Record<StarterLanguage, Toolchain>> = {
     probe: 'javac --release 25 -version && mvn -v | grep -qE "Maven (3[.][1-9][0-9]|[4-9])"',
     build: 'mvn -q -B compile dependency:copy-dependencies',
   },
+}
+
+/** A JVM that runs for a few seconds would spend most of its CPU time on optimizing code. */
+export const javaVariables = { JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' }
+
+/** Runs a command line, and returns its output. */
+export async function runToolchain(command: string, cwd: string): Promise<string> {
+  const env = { ...process.env, ...javaVariables }
+  try {
+    return (await promisify(exec)(command, { cwd, env, maxBuffer: 2 ** 26 })).stdout
+  } catch (error) {
+    // Maven and Ruff print their errors to the standard output.
+    const { message, stdout } = error as Error & { stdout: string }
+    throw new Error(`${message}\n${stdout}`)
+  }
 }
 
 export function hasToolchain(language: StarterLanguage): boolean {
@@ -58,7 +74,8 @@ export function buildProject(language: StarterLanguage, source: string): string 
   if (existsSync(marker)) return folder
   rmSync(folder, { recursive: true, force: true })
   cpSync(source, folder, { recursive: true })
-  execFileSync('sh', ['-c', `${toolchains[language].build} 1>&2`], { cwd: folder })
+  const env = { ...process.env, ...javaVariables }
+  execFileSync('sh', ['-c', `${toolchains[language].build} 1>&2`], { cwd: folder, env })
   writeFileSync(marker, '')
   return folder
 }
