@@ -10,11 +10,9 @@ electronLanguages: [de, en]
 # No dependency has native code.
 npmRebuild: false
 files:
-  - out/**
+  # The other files in `out` are the build's records and the output of the tests.
+  - out/{libraries,main,postgres,preload,renderer,workers}/**
   - package.json
-  # The build's records and the output of the tests are omitted.
-  - '!out/.*'
-  - '!out/{shots,solutions,types}'
   - '!node_modules/**/*.{map,d.cts,d.mts}'
   # The app loads none of these copies and adapters.
   - '!node_modules/amaro/lib'

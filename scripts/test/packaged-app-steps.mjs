@@ -38,14 +38,11 @@ export function listPackagedAppSteps(environment) {
       },
     ]
   }
+  const args = ['--dir', '--no-verdicts', '--electron-dist', electron]
+  // With this variable, the package gets only the runs that the checkout has already recorded.
+  const ORRERY_COLD = environment.ORRERY_SUITE === 'thorough' ? '' : '1'
   return [
-    createProgramStep('packaging', [
-      'scripts/packaging/package.mjs',
-      '--dir',
-      '--no-verdicts',
-      '--electron-dist',
-      electron,
-    ]),
+    createProgramStep('packaging', ['scripts/packaging/package.mjs', ...args], { ORRERY_COLD }),
     createTestStep(getUnpackedProgram()),
   ]
 }

@@ -1,9 +1,10 @@
-/** Opens the data folder, the replays, and the export of each release in the packaged app. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+/** Opens the data of the latest release, and of a sample of the others, in the packaged app. */
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { type ApiClient, type ApiTransport, createApiClient } from '../../app/contract/client.ts'
 import { unpackReviews } from '../../app/progress/study/review-table.ts'
+import { sampleEvery } from '../support/test-scope.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -23,6 +24,10 @@ const sampleFolders = {
   '2c780dbf5': '2c780dbf5',
   '98abd0a53': '98abd0a53',
 }
+const releases = Object.entries(sampleFolders)
+const latestRelease = releases.at(-1)!
+/** `tests/compatibility` opens the files, the replays, and the export of every release. */
+const testedReleases = [...sampleEvery(5, releases.slice(0, -1)), latestRelease]
 /** Opening a lab or repeating a run rewrites these files. */
 const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
 
@@ -106,9 +111,10 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await visit(folder === 'boards' ? `challenge-${lab}` : lab!)
       const control = lab!.includes('own-') ? /^Check$/ : /^Stage [24] of 4/
       await expect(page.getByRole('button', { name: control })).toBeVisible()
-      // The rate limiter has no database, and its service is called Edge Service.
+      // The rate limiter has no database, and in one release, the user has renamed its service.
+      const machine = ['Edge Service', 'main', 'cache'].find((it) => text.includes(it))!
       const architecture = page.getByRole('region', { name: 'Architecture' })
-      await expect(architecture).toContainText(/main|Edge Service/)
+      await expect(architecture).toContainText(machine)
     }
   }
 }
@@ -120,7 +126,7 @@ function expectFiles(dataFolder: string, files: DataFiles): void {
 }
 
 export function defineReleasedDataTests(env: Readonly<Record<string, string>>): void {
-  for (const [release, name] of Object.entries(sampleFolders))
+  for (const [release, name] of testedReleases)
     test(`opens the data of release ${release}`, async ({ orrery }) => {
       const samples = path.join(e2eRepositoryRoot, 'tests/compatibility', name)
       const read = (file: string) => readFileSync(path.join(samples, file), 'utf8')
@@ -151,7 +157,7 @@ export function defineReleasedDataTests(env: Readonly<Record<string, string>>): 
       await orrery.quit()
       expectFiles(orrery.dataFolder, stored)
 
-      if (!existsSync(path.join(samples, 'export.json'))) return
+      if (release !== latestRelease[0]) return
       const dataFolder = path.join(orrery.folder, 'imported')
       const client = connect((await orrery.launch({ env, dataFolder })).page)
       await client.uploadImport({ offset: 0, bytes: new TextEncoder().encode(read('export.json')) })

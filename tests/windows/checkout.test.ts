@@ -44,7 +44,7 @@ describe.runIf(requires(canRunWine, 'Wine, and micromamba or ORRERY_WINDOWS_NODE
       run(
         'node_modules/vitest/vitest.mjs',
         'run',
-        '--project=!integration',
+        '--project=unit*',
         '--tagsFilter=!slow',
         '--maxWorkers=1',
         // Wine 8 cannot create symbolic links, and it lets two servers listen on one pipe.
