@@ -1,6 +1,5 @@
 /** Builds and judges the designs that test a challenge. The tests and the matrix share this. */
 
-import path from 'node:path'
 import {
   type Challenge,
   type DesignFiles,
@@ -8,8 +7,9 @@ import {
   removeUnusedFiles,
   selectFolder,
 } from '../../app/design/challenge/challenge-library.ts'
+import { DesignRunGroup } from '../../app/design/challenge/design-run.ts'
 import type { DesignVerdict } from '../../app/design/challenge/verdict-types.ts'
-import { generateDesign } from '../../app/design/whiteboard/generate-design.ts'
+import { type BoardDesign, buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import {
   getKit,
   getReferenceBoard,
@@ -18,11 +18,10 @@ import {
 } from '../../app/design/whiteboard/kit-library.ts'
 import type { BoardChanges, NamedBoard } from '../../app/design/whiteboard/named-board-types.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
-import { createSupervisor } from '../../app/judge/create-supervisor.ts'
 import type { JudgingHost } from '../../app/judge/plan-design.ts'
 import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
-import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
 
 export interface DesignCase {
   readonly name: string
@@ -52,7 +51,10 @@ export interface DesignCase {
 export interface ChallengeCases {
   /** The requirement that each reference design fails in the next stage. */
   readonly nextStageFailures: readonly [string, string, string]
-  /** Designs of another structure that pass, and invalid designs. */
+  /**
+   * Designs of another structure that pass, and invalid designs. One that has the name of a
+   * reference design, such as `stage-2`, replaces the default case of that design and stage.
+   */
   readonly designs: readonly DesignCase[]
 }
 
@@ -63,7 +65,7 @@ export function listDesignCases(
 ): DesignCase[] {
   // A generated reference design is judged as its board.
   const handwritten = hasHandwrittenReferences(challenge) ? [1, 2, 3, 4] : []
-  return [
+  const references = [
     ...handwritten.map((stage) => ({ name: `stage-${stage}`, base: stage, stage })),
     ...nextStageFailures.map((fails, i) => ({
       name: `stage-${i + 1}`,
@@ -71,6 +73,11 @@ export function listDesignCases(
       stage: i + 2,
       fails,
     })),
+  ]
+  const isListed = ({ name, stage }: DesignCase) =>
+    designs.some((design) => design.name === name && design.stage === stage)
+  return [
+    ...references.filter((reference) => !isListed(reference)),
     ...designs,
     ...boards.map(({ name, stage, base = stage, changes = {}, fails, reason, overloads }) => ({
       name: `board-${name}`,
@@ -85,15 +92,17 @@ export function listDesignCases(
   ]
 }
 
+/** Throws if the board is refused. */
+export function drawCase(
+  challenge: Challenge,
+  { base, board = {}, stage }: DesignCase,
+): BoardDesign {
+  const original = base === 0 ? getStartingBoard(challenge) : getReferenceBoard(challenge, base)
+  return buildBoardDesign(getKit(challenge), changeBoard(original, board), stage)
+}
+
 function buildDesign(challenge: Challenge, item: DesignCase): DesignFiles {
-  if (item.board !== undefined) {
-    const base =
-      item.base === 0 ? getStartingBoard(challenge) : getReferenceBoard(challenge, item.base)
-    const board = changeBoard(base, item.board)
-    const { design, problems } = generateDesign(getKit(challenge), board, item.stage)
-    if (design === null) throw new Error(`${item.name} is refused. ${problems[0]!.message}`)
-    return design.files
-  }
+  if (item.board !== undefined) return drawCase(challenge, item).files
   const files = {
     ...getReferenceDesign(challenge, item.base),
     ...selectFolder(challenge.library, `${challenge.id}/designs/${item.name}`),
@@ -103,38 +112,37 @@ function buildDesign(challenge: Challenge, item: DesignCase): DesignFiles {
   return removeUnusedFiles({ ...files, ...applyExerciseEdits(files, edits) })
 }
 
-export function createCaseJudge(root: string) {
-  const fork = createLabProcessForker(path.join(root, 'out/workers/lab.process.js'), 'cold')
-  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
-  const host: JudgingHost = {
-    run: (spec, onTrace) =>
-      supervisor.run(spec, (report) => report.type === 'trace' && onTrace(report)).done,
-  }
-  /**
-   * A design that must pass is submitted. A design that must fail runs only the stage's own trials,
-   * and so does any design if `seed` is given.
-   */
-  function judge(challenge: Challenge, item: DesignCase, seed?: number): Promise<DesignVerdict> {
-    const { stage, fails, trial } = item
-    const trials = trial === undefined ? challenge.spec.stages[stage - 1]!.trials : [trial]
-    const isPractice = fails !== undefined || seed !== undefined
-    const practice = isPractice ? { practice: { trials, seed: seed ?? 1 } } : {}
-    const request = { challenge, files: buildDesign(challenge, item), stage, ...practice }
-    return judgeDesign(request, host)
-  }
-  /** Submits a design in which its `variable` has another name. */
-  function submitRenamed(challenge: Challenge, item: DesignCase, name: string) {
-    // A word after a slash belongs to the path of an import.
-    const pattern = new RegExp(`(?<!/)\\b${item.variable}\\b`, 'g')
-    const original = Object.entries(buildDesign(challenge, item))
-    if (!original.some(([, text]) => text.match(pattern)))
-      throw new Error(`${item.name} has no variable ${item.variable}.`)
-    const files = Object.fromEntries(
-      original.map(([file, text]) => [file, text.replace(pattern, name)]),
-    )
-    return judgeDesign({ challenge, files, stage: item.stage }, host)
-  }
-  return { host, judge, submitRenamed, close: () => supervisor.close() }
+export const host: JudgingHost = { run: new DesignRunGroup(supervisor).run }
+
+/**
+ * A design that must pass is submitted. A design that must fail runs only its trial or the stage's
+ * own trials, and so does any design if `seed` is given.
+ */
+export function judgeCase(
+  challenge: Challenge,
+  item: DesignCase,
+  seed?: number,
+  judgingHost = host,
+): Promise<DesignVerdict> {
+  const { stage, fails, trial } = item
+  const trials = trial === undefined ? challenge.spec.stages[stage - 1]!.trials : [trial]
+  const isPractice = fails !== undefined || seed !== undefined
+  const practice = isPractice ? { practice: { trials, seed: seed ?? 1 } } : {}
+  const request = { challenge, files: buildDesign(challenge, item), stage, ...practice }
+  return judgeDesign(request, judgingHost)
+}
+
+/** Submits a design in which its `variable` has another name. */
+export function submitRenamed(challenge: Challenge, item: DesignCase, name: string) {
+  // A word after a slash belongs to the path of an import.
+  const pattern = new RegExp(`(?<!/)\\b${item.variable}\\b`, 'g')
+  const original = Object.entries(buildDesign(challenge, item))
+  if (!original.some(([, text]) => text.match(pattern)))
+    throw new Error(`${item.name} has no variable ${item.variable}.`)
+  const files = Object.fromEntries(
+    original.map(([file, text]) => [file, text.replace(pattern, name)]),
+  )
+  return judgeDesign({ challenge, files, stage: item.stage }, host)
 }
 
 /** Returns `passed`, `not evaluated`, the error, or the IDs of the failed requirements. */

@@ -1,6 +1,6 @@
 /** Draws designs on the empty board, as the editor does. */
 
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type Challenge, listStageTrials } from '../../app/design/challenge/challenge-library.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
@@ -22,14 +22,11 @@ import { toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.
 import { arrangeBoxes } from '../../renderer/screens/whiteboard/overview/arrange-boxes.ts'
 import { buildOverviewGraph } from '../../renderer/screens/whiteboard/overview/overview-graph.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import { repositoryRoot } from '../support/source-files.ts'
-import { createCaseJudge, listOutcomes } from './design-cases.ts'
+import { host, listOutcomes } from './design-cases.ts'
 import { isPartial, redrawBoard, Sketch, sampleSketches } from './draw-board.ts'
 
 const challenges = readChallenges('patterns')
 const findChallenge = (id: string) => challenges.find((challenge) => challenge.id === id)!
-const { host, close } = createCaseJudge(repositoryRoot)
-afterAll(close)
 
 /** Runs the stage's own scenarios with one seed. */
 async function judge(challenge: Challenge, board: Board, stage: number): Promise<string[]> {

@@ -1,6 +1,6 @@
 /** Runs the generated code of shared databases, cache shards, standbys, and retries. */
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
 import { readTrace } from '../../app/design/challenge/design-run.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
@@ -12,11 +12,9 @@ import { EventKind, type TracePart } from '../../app/model/trace/format.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { queue } from './board-changes.ts'
-import { createCaseJudge } from './design-cases.ts'
+import { host } from './design-cases.ts'
 
 const challenges = readChallenges(path.join(root, 'patterns'))
-const { host, close } = createCaseJudge(root)
-afterAll(close)
 
 async function runBoard(
   id: string,

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
 import { type Challenge, getBuildingBlocks } from '../../app/design/challenge/challenge-library.ts'
 import { canRunStep } from '../../app/design/whiteboard/board-lookup.ts'
@@ -18,15 +18,11 @@ import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 import { isThoroughTestRun, sampleEvery } from '../support/test-scope.ts'
-import { createCaseJudge } from './design-cases.ts'
+import { host } from './design-cases.ts'
 import { sampleBoards } from './random-boards.ts'
 
 const challenges = readChallenges(path.join(root, 'patterns'))
 const folder = createSuiteFolder('orrery-boards-')
-const { host, close } = createCaseJudge(root)
-afterAll(() => {
-  close()
-})
 
 const generate = (challenge: Challenge, boards: readonly Board[]) =>
   boards

@@ -1,6 +1,6 @@
 /** Runs the generated code that bounds retries, fallbacks, and concurrent cache misses. */
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
 import { readTrace } from '../../app/design/challenge/design-run.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
@@ -11,13 +11,11 @@ import { EventKind, type TracePart } from '../../app/model/trace/format.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { memoryCache, queue, sharedCache } from './board-changes.ts'
-import { createCaseJudge } from './design-cases.ts'
+import { host } from './design-cases.ts'
 
 const shortener = readChallenges(path.join(root, 'patterns')).find(
   ({ id }) => id === 'url-shortener',
 )!
-const { host, close } = createCaseJudge(root)
-afterAll(close)
 
 /** The only user creates a link, and then sends two rounds of simultaneous requests for it. */
 const writeClient = (method: string, count: number): string => `

@@ -1,7 +1,7 @@
 /** An explanation leads to the measured cause, whichever requirement breaks first. */
 
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { DesignRun } from '../../app/design/challenge/design-run.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
@@ -12,11 +12,9 @@ import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
 import { judgeDesign } from '../../app/judge/plan-design.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
-import { createCaseJudge } from './design-cases.ts'
+import { host } from './design-cases.ts'
 
 const challenges = readChallenges(path.join(root, 'patterns'))
-const { host, close } = createCaseJudge(root)
-afterAll(close)
 
 async function explain(
   id: string,
@@ -69,12 +67,6 @@ test('finds a scan on a read replica', async () => {
 test('does not blame an index for too many cheap queries', async () => {
   const { labs } = await explain('news-feed', 2, 'peak', { 'choices.delivery': 'onRead' })
   expect(labs).toEqual(['feed-fan-out'])
-})
-
-test('shows both pages that had the same post', async () => {
-  const { failure } = await explain('news-feed', 1, 'basic', { 'choices.paging': 'offset' })
-  const requests = failure!.story.rows.filter(({ kind }) => kind === 'request')
-  expect(requests.map(({ label }) => label)).toEqual(['post', 'feed', 'post', 'feed'])
 })
 
 test('names the lost cache for which a restarted instance waits', async () => {

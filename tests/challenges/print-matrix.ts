@@ -3,12 +3,8 @@ import path from 'node:path'
 import type { DesignVerdict } from '../../app/design/challenge/verdict-types.ts'
 import { listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import {
-  type ChallengeCases,
-  createCaseJudge,
-  listDesignCases,
-  listOutcomes,
-} from './design-cases.ts'
+import { supervisor } from '../support/shared-supervisor.ts'
+import { type ChallengeCases, judgeCase, listDesignCases, listOutcomes } from './design-cases.ts'
 import { type ArrowVerdicts, listArrowCases } from './one-arrow.ts'
 
 export interface LoadedCases {
@@ -31,7 +27,6 @@ const print = (...cells: (string | number)[]) => process.stdout.write(`| ${cells
 /** Returns whether every design had the expected verdict. */
 export async function printMatrix(options: MatrixOptions): Promise<boolean> {
   const { root, names, seeds } = options
-  const { judge, close } = createCaseJudge(root)
   let isExpected = true
   print('Challenge', 'Design', 'Stage', 'Bill', 'Verdict', 'Details')
   print(...Array.from({ length: 6 }, () => '---'))
@@ -43,7 +38,7 @@ export async function printMatrix(options: MatrixOptions): Promise<boolean> {
       const selectors = [item.name, `${item.name}@${item.stage}`]
       if (names.length > 0 && !names.some((name) => selectors.includes(name))) continue
       for (const seed of seeds > 0 ? Array.from({ length: seeds }, (_, i) => i + 1) : [undefined]) {
-        const verdict = await judge(challenge, item, seed)
+        const verdict = await judgeCase(challenge, item, seed)
         const outcomes = listOutcomes(verdict)
         const matches = outcomes.includes(item.fails ?? 'passed')
         isExpected &&= matches
@@ -52,7 +47,7 @@ export async function printMatrix(options: MatrixOptions): Promise<boolean> {
       }
     }
   }
-  close()
+  supervisor.close()
   return isExpected
 }
 

@@ -1,13 +1,10 @@
 /** The probes decide a promise by themselves, without any invariant of the challenge. */
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { getStartingDesign } from '../../app/design/challenge/challenge-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-import { createCaseJudge } from './design-cases.ts'
-
-const { judge, close } = createCaseJudge(repositoryRoot)
-afterAll(close)
+import { judgeCase } from './design-cases.ts'
 
 test('reports each promise as held, broken, or untested', { timeout: 300_000 }, async () => {
   const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
@@ -15,7 +12,7 @@ test('reports each promise as held, broken, or untested', { timeout: 300_000 }, 
   const library = { ...shop.library, 'online-shop/invariants.ts': 'export const invariants = []' }
   const board = { 'tables.cart_items.unique': null, 'routes.charge': [{ part: 'afterCommit' }] }
   const item = { name: 'two-mistakes', base: 2, stage: 2, trial: 'interruptions', board }
-  const { promises } = await judge({ ...shop, library }, item, 1)
+  const { promises } = await judgeCase({ ...shop, library }, item, 1)
   expect(promises).toMatchObject([
     { id: 'fresh-prices', status: 'held', probes: 6 },
     { id: 'cart-items', status: 'broken', reason: expect.stringContaining('3 times') },
@@ -30,7 +27,7 @@ test('no invariant passes while its operations always fail', { timeout: 300_000 
   const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
   const bank = challenges.find(({ id }) => id === 'bank')!
   const item = { name: 'starter', base: 1, stage: 1, files: getStartingDesign(bank) }
-  const { requirements } = await judge(bank, item, 1)
+  const { requirements } = await judgeCase(bank, item, 1)
   const listIds = (wanted: string) =>
     requirements.flatMap((it) => (it.status === wanted ? it.id : []))
   expect(listIds('failed')).toContain('availability')

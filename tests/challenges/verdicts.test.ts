@@ -1,6 +1,9 @@
-/** Judges the reference designs, other valid designs, and invalid designs of the challenges. */
+/**
+ * Judges the reference designs, other valid designs, and invalid designs of the challenges, and
+ * explains some wrong boards from the same run.
+ */
 import path from 'node:path'
-import { afterAll, describe, test } from 'vitest'
+import { describe, test } from 'vitest'
 import {
   type Challenge,
   hasHandwrittenReferences,
@@ -10,13 +13,16 @@ import { listNamedBoards } from '../../app/design/whiteboard/named-boards.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { isThoroughTestRun, readSelection } from '../support/test-scope.ts'
 import { listWrongNumbers, readAnswer } from './answer-claims.ts'
+import { explanationTests } from './board-explanations.ts'
 import {
   type ChallengeCases,
-  createCaseJudge,
   type DesignCase,
+  judgeCase,
   listDesignCases,
   listOutcomes,
+  submitRenamed,
 } from './design-cases.ts'
+import { type ExplainedBoard, explainBoard } from './explain-board.ts'
 import { listArrowCases } from './one-arrow.ts'
 
 const root = path.join(import.meta.dirname, '../..')
@@ -24,9 +30,6 @@ const root = path.join(import.meta.dirname, '../..')
 const objectives = ['availability', 'latency', 'audit']
 
 const selection = readSelection('ORRERY_DESIGNS')
-
-const { judge, submitRenamed, close } = createCaseJudge(root)
-afterAll(close)
 
 /** Returns the units of a challenge. The unit `bank/3-of-10` has every tenth design. */
 const listUnits = (id: string): string[] =>
@@ -42,6 +45,10 @@ function isInUnit(unit: string, index: number): boolean {
  * board is submitted. The other designs run their own stage's trials on one seed.
  */
 const isSubmitted = ({ name }: DesignCase): boolean => isThoroughTestRun || name === 'board-stage-4'
+
+/** All challenges derive their traffic in the same way, so by default one design is renamed. */
+const isRenamed = ({ id }: Challenge, { name, variable }: DesignCase): boolean =>
+  variable !== undefined && (isThoroughTestRun || (id === 'bank' && name === 'stage-1'))
 
 for (const challenge of readChallenges(path.join(root, 'patterns'))) {
   for (const unit of listUnits(challenge.id)) {
@@ -65,16 +72,30 @@ function testUnit(
     expect(others.filter(({ fails }) => fails !== undefined).length).toBeGreaterThan(7)
   })
 
+  test('has every board whose explanation is tested', ({ expect }) => {
+    const names = boards.map(({ name }) => `${challenge.id}/${name}`)
+    const explained = explanationTests.map(({ board }) => board)
+    const own = explained.filter((board) => board.startsWith(`${challenge.id}/`))
+    expect(names).toEqual(expect.arrayContaining(own))
+  })
+
   const items = listDesignCases(challenge, cases, boards)
   const { measurements } = readAnswer(challenge)
-  const firstRenamed = challenge.id === 'bank' && items.find(({ variable }) => variable)
   for (const [index, item] of items.entries()) {
     if (!isInUnit(unit, index)) continue
     const { name, stage, fails } = item
     const outcome = fails === undefined ? 'passes' : `fails ${fails} in`
+    const explanations = explanationTests.filter(
+      ({ board }) => board.replace('/', '/board-') === `${challenge.id}/${name}`,
+    )
+    let explained: Promise<ExplainedBoard> | undefined
+    const explain = () => (explained ??= explainBoard(challenge, item))
     test(`${name} ${outcome} stage ${stage}`, { timeout: 300_000 }, async (context) => {
       const { expect } = context
-      const verdict = await judge(challenge, item, isSubmitted(item) ? undefined : 1)
+      const verdict =
+        explanations.length > 0
+          ? (await explain()).verdict
+          : await judgeCase(challenge, item, isSubmitted(item) ? undefined : 1)
       const outcomes = listOutcomes(verdict)
       expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
       const stated = measurements.filter(({ board }) => name === `board-${board}`)
@@ -104,7 +125,9 @@ function testUnit(
         if (verdict.bottleneck !== null || !objectives.includes(id)) expect(lab).toBeDefined()
       }
     })
-    if (item.variable === undefined || !(isThoroughTestRun || item === firstRenamed)) continue
+    for (const { title, check } of explanations)
+      test(`the explanation of ${name} ${title}`, async () => check(await explain()))
+    if (!isRenamed(challenge, item)) continue
     test(`renamed copies of ${name} get one verdict in stage ${stage}`, {
       timeout: 900_000,
     }, async (context) => {
@@ -114,6 +137,7 @@ function testUnit(
         const verdict = await submitRenamed(challenge, item, variable)
         expect(verdict.error).toBeUndefined()
         const latencies = verdict.requirements.filter(({ id }) => id === 'latency')
+        expect(latencies).not.toEqual([])
         verdicts.push([listOutcomes(verdict), latencies.map(({ measured }) => measured)])
       }
       expect(verdicts).toEqual([verdicts[0], verdicts[0], verdicts[0]])

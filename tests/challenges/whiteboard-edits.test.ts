@@ -1,7 +1,7 @@
 /** Tests that a board does what the learner drew, and that its messages say so. */
 
 import { readFileSync } from 'node:fs'
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { SystemPart } from '../../app/design/challenge/edit-system.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { changeModel } from '../../app/design/model/edit-model.ts'
@@ -38,8 +38,7 @@ import { listDifferences } from '../../renderer/screens/whiteboard/model/list-di
 import { planDrop } from '../../renderer/screens/whiteboard/model/plan-drop.ts'
 import { type Target, toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import { repositoryRoot } from '../support/source-files.ts'
-import { createCaseJudge, listOutcomes } from './design-cases.ts'
+import { host, listOutcomes } from './design-cases.ts'
 import { redrawBoard, Sketch, sampleSketches } from './draw-board.ts'
 
 const challenges = readChallenges('patterns')
@@ -54,8 +53,6 @@ const table = (name: string) => ({ type: 'table', table: name }) as const
 const rename = (board: Board, machine: SystemPart, name: string) =>
   setMachineName(shop.spec, board, machine, name).board
 const reference = getReferenceBoard(shop, 1)
-const { host, close } = createCaseJudge(repositoryRoot)
-afterAll(close)
 
 /** Draws a gateway and a service for each part of the shop. The cart has its own database. */
 function drawShop(): Sketch {

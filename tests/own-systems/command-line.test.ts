@@ -2,8 +2,11 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { exampleNames } from '../../app/design/model/examples.ts'
+import type { ModelTestResult } from '../../app/design/model/test-types.ts'
+import { parseBoard } from '../../app/design/whiteboard/parse-board.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
+import { testBoard } from './board-tester.ts'
 
 const root = createSuiteFolder('orrery-board-')
 const timeout = 300_000
@@ -16,12 +19,23 @@ async function create(example: string, edit = (text: string) => text) {
   return folder
 }
 
-test.for(exampleNames)('%s keeps all of its promises', { timeout }, async (example) => {
-  const { code, out } = await runOrreryCli('board', 'test', await create(example), '--json')
-  const { promises, passed, warnings } = JSON.parse(out)
-  expect([code, passed, warnings]).toEqual([0, true, []])
+function expectAllHeld({ promises, passed, warnings }: ModelTestResult): void {
+  expect([passed, warnings]).toEqual([true, []])
   expect(promises.length).toBeGreaterThan(8)
   for (const promise of promises) expect(promise).toMatchObject({ status: 'held' })
+}
+
+test('the command reports that likes keeps all of its promises', { timeout }, async () => {
+  const { code, out } = await runOrreryCli('board', 'test', await create('likes'), '--json')
+  expect(code).toBe(0)
+  expectAllHeld(JSON.parse(out))
+})
+
+const otherExamples = exampleNames.filter((name) => name !== 'likes')
+
+test.for(otherExamples)('%s keeps all of its promises', { timeout }, async (example) => {
+  const text = readFileSync(path.join(await create(example), 'board.json'), 'utf8')
+  expectAllHeld(await testBoard(parseBoard(text)))
 })
 
 test.for(exampleNames)('%s names its challenge if it has one', async (example) => {

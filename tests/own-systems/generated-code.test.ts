@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { compileModel } from '../../app/design/model/compile-model.ts'
 import { changeModel, createBlankBoard } from '../../app/design/model/edit-model.ts'
 import { prepareModelTest } from '../../app/design/model/prepare-test.ts'
@@ -12,14 +12,10 @@ import { sampleBoards } from '../challenges/random-boards.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 import { sampleEvery } from '../support/test-scope.ts'
-import { createBoardTester, library } from './board-tester.ts'
+import { library, testBoard } from './board-tester.ts'
 import { awkwardNames, createRandomModel } from './random-models.ts'
 
 const folder = createSuiteFolder('orrery-models-')
-const { testBoard, close } = createBoardTester()
-afterAll(() => {
-  close()
-})
 
 const createPlainBoard = (seed: number) =>
   changeModel(createBlankBoard(''), createRandomModel(seed, seed % 2 === 1))

@@ -1,15 +1,13 @@
 /** An honest mistake in an example breaks its promise, and the history leads to that decision. */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { designFailureSchema } from '../../app/design/diagnosis/failure-types.ts'
 import { changeModel } from '../../app/design/model/edit-model.ts'
 import { readExample } from '../../app/design/model/examples.ts'
 import { prepareModelTest } from '../../app/design/model/prepare-test.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
-import { createBoardTester, library } from './board-tester.ts'
+import { library, testBoard } from './board-tester.ts'
 import { changeStep, createConservativeBoard } from './conservative-boards.ts'
 
-const { testBoard, close } = createBoardTester()
-afterAll(close)
 const timeout = 300_000
 
 const queue = { part: 'queue', service: 'sender', concurrency: 5, onDuplicate: 'apply' }

@@ -1,14 +1,12 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { readExample } from '../../app/design/model/examples.ts'
 import { prepareModelTest } from '../../app/design/model/prepare-test.ts'
 import { testModel } from '../../app/judge/plan-own-design.ts'
 import type { JudgeProgress } from '../../app/model/protocol/task-types.ts'
-import { createBoardTester, library } from './board-tester.ts'
+import { library, run } from './board-tester.ts'
 import { buildBoard, designs } from './prompt-designs.ts'
 
 test('a promise has held so far until it breaks', { timeout: 120_000 }, async () => {
-  const { run, close } = createBoardTester()
-  onTestFinished(close)
   const text = JSON.stringify(readExample(library, 'likes'))
   const board = JSON.parse(text.replace('"ttlMs":1500', '"ttlMs":60000'))
   const request = { ...prepareModelTest(library, board), trials: ['normal', 'races', 'machine'] }
@@ -23,8 +21,6 @@ test('a promise has held so far until it breaks', { timeout: 120_000 }, async ()
 })
 
 test('a rule never holds if the code lacks its operation', { timeout: 120_000 }, async () => {
-  const { run, close } = createBoardTester()
-  onTestFinished(close)
   const prepared = prepareModelTest(library, buildBoard('clicks', designs.clicks))
   const source = prepared.files['api.ts']!.replace("handle('click'", "handle('earlierName'")
   const files = { ...prepared.files, 'api.ts': source }

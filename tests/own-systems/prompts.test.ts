@@ -1,12 +1,12 @@
 /** The sound design of each prompt holds, and each honest mistake breaks for its own reason. */
-import { afterAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { checkModel } from '../../app/design/model/check-model.ts'
 import { listGaps } from '../../app/design/model/list-gaps.ts'
 import { planModel } from '../../app/design/model/plan-model.ts'
 import { chooseHint } from '../../app/design/model/promise-texts.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { changeBoard } from '../../app/design/whiteboard/named-boards.ts'
-import { createBoardTester } from './board-tester.ts'
+import { testBoard } from './board-tester.ts'
 import {
   buildBoard,
   constant,
@@ -19,8 +19,6 @@ import {
   transaction,
 } from './prompt-designs.ts'
 
-const { testBoard, close } = createBoardTester()
-afterAll(close)
 const timeout = 600_000
 
 const names = Object.keys(designs) as DesignName[]

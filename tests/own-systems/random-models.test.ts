@@ -1,15 +1,13 @@
 /** On random models, a careful board keeps every promise, and each mistake breaks its own. */
-import { afterAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { planTest } from '../../app/design/model/compile-model.ts'
 import { listModelPromises } from '../../app/design/model/model-promises.ts'
 import { type SystemModel, verbGroups } from '../../app/design/vocabulary/model-types.ts'
 import { listSteps } from '../../app/design/vocabulary/step-options.ts'
-import { createBoardTester } from './board-tester.ts'
+import { testBoard } from './board-tester.ts'
 import { canKeepAllPromises, createConservativeBoard, plantMistake } from './conservative-boards.ts'
 import { createRandomModel } from './random-models.ts'
 
-const { testBoard, close } = createBoardTester()
-afterAll(close)
 const timeout = 600_000
 
 /** Draws 100 models, and repeatedly takes the one with the most new verbs and mistakes. */

@@ -38,8 +38,8 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'one-database-batched', base: 2, stage: 3 },
     { name: 'one-database-batched', base: 2, stage: 4, fails: 'latency', variable: 'batch' },
-    { name: 'plain', ...crashes, variable: 'sql' },
-    { name: 'sharded', base: 3, stage: 3, variable: 'lock' },
+    { name: 'stage-2', ...crashes, variable: 'sql' },
+    { name: 'stage-3', base: 3, stage: 3, variable: 'lock' },
     {
       name: 'six-shards-with-transactions',
       base: 3,
@@ -68,7 +68,7 @@ export const cases: ChallengeCases = {
         ['ledger.ts', 'return [credit]', 'return batch'],
       ],
     },
-    { name: 'no-idempotency', base: 1, stage: 2, fails: 'availability', variable: 'tx' },
+    { name: 'stage-1', base: 1, stage: 2, fails: 'availability', variable: 'tx' },
     {
       name: 'responds-inside-transaction',
       ...crashes,
@@ -101,6 +101,7 @@ export const cases: ChallengeCases = {
       name: 'invalidation-without-ttl',
       base: 3,
       stage: 2,
+      trial: 'interruptions',
       fails: 'fresh-summaries',
       edits: [
         ['api.ts', 'maxAgeMs = 2500', 'maxAgeMs = 7000'],
@@ -284,6 +285,7 @@ export const cases: ChallengeCases = {
     {
       name: 'relies-on-retries',
       ...crashes,
+      trial: 'interruptions',
       fails: 'money-conserved',
       variable: 'outcome',
       files: { 'api.ts': creditWithoutOutbox },

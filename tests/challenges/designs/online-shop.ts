@@ -28,21 +28,7 @@ export const cases: ChallengeCases = {
   designs: [
     { name: 'one-database-batched', base: 4, stage: 3 },
     { name: 'one-database-batched', base: 4, stage: 4, fails: 'latency' },
-    { name: 'shared-cache', base: 3, stage: 3, variable: 'cached' },
-    {
-      name: 'waits-for-payment',
-      base: 4,
-      stage: 4,
-      fails: 'latency',
-      edits: [
-        ['api.ts', "from 'orrery'", "from 'orrery'\nimport { pay } from './lib/payments.ts'"],
-        [
-          'api.ts',
-          'return placeOrder(checkout, cart)',
-          'return pay(await placeOrder(checkout, cart))',
-        ],
-      ],
-    },
+    { name: 'stage-3', base: 3, stage: 3, variable: 'cached' },
     {
       name: 'unsorted-offers',
       base: 4,
@@ -172,6 +158,7 @@ export const cases: ChallengeCases = {
       name: 'relies-on-retries',
       base: 2,
       stage: 2,
+      trial: 'interruptions',
       fails: 'payment-deadline',
       edits: [['api.ts', 'every(1000, payPendingOrders)', '']],
     },

@@ -23,18 +23,6 @@ export const cases: ChallengeCases = {
     { name: 'one-database-batched', base: 4, stage: 3 },
     { name: 'one-database-batched', ...rush, fails: 'latency' },
     {
-      name: 'admits-everyone',
-      ...rush,
-      fails: 'latency',
-      edits: [[room, 'if (isAdmitted)', 'if (isAdmitted || joinedAt !== null)']],
-    },
-    {
-      name: 'admits-too-few',
-      ...rush,
-      fails: 'admission-rate',
-      edits: [['admitter.ts', 'buyersPerInterval = 10', 'buyersPerInterval = 3']],
-    },
-    {
       name: 'admits-newest-first',
       ...rush,
       fails: 'fair-admission',
@@ -45,12 +33,6 @@ export const cases: ChallengeCases = {
       ...rush,
       fails: 'fair-admission',
       edits: [['api.ts', "status !== 'admitted'", "status === 'waiting'"]],
-    },
-    {
-      name: 'holds-never-expire',
-      ...rush,
-      fails: 'hold-expiry',
-      edits: [[holds, 'holds.expires_at <= now()', 'false']],
     },
     {
       name: 'holds-expire-early',

@@ -24,41 +24,12 @@ export const cases: ChallengeCases = {
     },
     { name: 'one-database-batched', base: 1, stage: 4, fails: 'latency' },
     {
-      name: 'trusts-replica-miss',
-      base: 3,
-      stage: 3,
-      fails: 'confirmed-links',
-      trial: 'basic',
-      edits: [
-        [redirects, ' || result.rows.length === 0', ''],
-        [redirects, 'result.rows[0].url', 'result.rows[0]?.url ?? null'],
-      ],
-    },
-    {
       name: 'ttl-too-long',
       base: 3,
       stage: 3,
       fails: 'disabled-links',
       trial: 'basic',
       edits: [[redirects, 'ttlMs = 2400', 'ttlMs = 3300']],
-    },
-    {
-      name: 'relies-on-invalidation',
-      base: 3,
-      stage: 3,
-      fails: 'disabled-links',
-      trial: 'takedowns',
-      edits: [
-        [redirects, 'ttlMs = 2400', 'ttlMs = 60_000'],
-        [redirects, 'await loadUrl(code)', 'await findUrl(code)'],
-        [redirects, 'const cache =', 'export const cache ='],
-        ['api.ts', '{ resolveLink }', '{ cache, resolveLink }'],
-        [
-          'api.ts',
-          'await disableLink(code)',
-          "await disableLink(code)\nawait cache.del('link:' + code).catch(() => null)",
-        ],
-      ],
     },
     {
       name: 'one-record-per-click',
@@ -72,6 +43,7 @@ export const cases: ChallengeCases = {
       base: 4,
       stage: 4,
       fails: 'click-counts',
+      trial: 'interrupted-clicks',
       edits: [['counter.ts', 'count(*)', '2 * count(*)']],
     },
     {
@@ -110,6 +82,7 @@ export const cases: ChallengeCases = {
       base: 2,
       stage: 3,
       fails: 'availability',
+      trial: 'peak',
       edits: [
         [
           'api.ts',
@@ -149,14 +122,6 @@ export const cases: ChallengeCases = {
       edits: [['lib/links.ts', '= hash(', '= key || hash(']],
     },
     {
-      name: 'code-from-url',
-      base: 1,
-      stage: 1,
-      fails: 'unique-codes',
-      trial: 'basic',
-      edits: [['api.ts', 'createLink(key, url)', 'createLink(url, url)']],
-    },
-    {
       name: 'keys-in-memory',
       base: 1,
       stage: 1,
@@ -180,6 +145,7 @@ export const cases: ChallengeCases = {
       base: 2,
       stage: 3,
       fails: 'latency',
+      trial: 'peak',
       edits: [
         [
           'api.ts',

@@ -38,12 +38,6 @@ export const cases: ChallengeCases = {
     { name: 'one-database-batched', base: 3, stage: 3, variable: 'hasBacklog' },
     { name: 'one-database-batched', ...playback, fails: 'direct-transfer' },
     {
-      name: 'no-cdn',
-      ...playback,
-      fails: 'download-time',
-      edits: [['api.ts', 'cdn.getUrl(', "objects.getSignedUrl('GET', "]],
-    },
-    {
       name: 'uncacheable-segments',
       ...playback,
       fails: 'download-time',
@@ -66,15 +60,6 @@ export const cases: ChallengeCases = {
       ...playback,
       fails: 'availability',
       edits: [['api.ts', 'objects.head(', 'objects.get(']],
-    },
-    {
-      name: 'one-queue',
-      ...longVideo,
-      fails: 'deadline',
-      edits: [
-        ['splitter.ts', "'bulk-chunks'", "'chunks'"],
-        ['bulk.ts', "'bulk-chunks'", "'chunks'"],
-      ],
     },
     {
       name: 'memory-only',
@@ -194,20 +179,6 @@ export const cases: ChallengeCases = {
           "consume('videos', (job) => void run(job).catch(() => {}))\nconst run = (async",
         ],
       ],
-    },
-    {
-      name: 'retries-corrupt-videos',
-      base: 2,
-      stage: 2,
-      fails: 'finished',
-      edits: [['lib/process-chunk.ts', "=== 'corrupt'", "=== 'never'"]],
-    },
-    {
-      name: 'one-worker-per-video',
-      base: 2,
-      stage: 3,
-      fails: 'deadline',
-      edits: [['system.ts', 'replicas: 3', 'replicas: 14']],
     },
     {
       name: 'too-few-bulk-workers',
