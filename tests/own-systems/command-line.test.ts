@@ -2,45 +2,31 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { exampleNames } from '../../app/design/model/examples.ts'
-import type { ModelTestResult } from '../../app/design/model/test-types.ts'
-import { parseBoard } from '../../app/design/whiteboard/parse-board.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
-import { testBoard } from './board-tester.ts'
 
 const root = createSuiteFolder('orrery-board-')
 const timeout = 300_000
 
 async function create(example: string, edit = (text: string) => text) {
   const folder = mkdtempSync(path.join(root, 'board-'))
-  expect((await runOrreryCli('board', 'new', folder, '--example', example)).code).toBe(0)
+  expect((await runCommand('board', 'new', folder, '--example', example)).code).toBe(0)
   const file = path.join(folder, 'board.json')
   writeFileSync(file, edit(readFileSync(file, 'utf8')))
   return folder
 }
 
-function expectAllHeld({ promises, passed, warnings }: ModelTestResult): void {
-  expect([passed, warnings]).toEqual([true, []])
+test.for(exampleNames)('%s keeps all of its promises', { timeout }, async (example) => {
+  const { code, out } = await runCommand('board', 'test', await create(example), '--json')
+  const { promises, passed, warnings } = JSON.parse(out)
+  expect([code, passed, warnings]).toEqual([0, true, []])
   expect(promises.length).toBeGreaterThan(8)
   for (const promise of promises) expect(promise).toMatchObject({ status: 'held' })
-}
-
-test('the command reports that likes keeps all of its promises', { timeout }, async () => {
-  const { code, out } = await runOrreryCli('board', 'test', await create('likes'), '--json')
-  expect(code).toBe(0)
-  expectAllHeld(JSON.parse(out))
-})
-
-const otherExamples = exampleNames.filter((name) => name !== 'likes')
-
-test.for(otherExamples)('%s keeps all of its promises', { timeout }, async (example) => {
-  const text = readFileSync(path.join(await create(example), 'board.json'), 'utf8')
-  expectAllHeld(await testBoard(parseBoard(text)))
 })
 
 test.for(exampleNames)('%s names its challenge if it has one', async (example) => {
   const folder = mkdtempSync(path.join(root, 'board-'))
-  const { out } = await runOrreryCli('board', 'new', folder, '--example', example)
+  const { out } = await runCommand('board', 'new', folder, '--example', example)
   expect(out.includes(`challenge show ${example}`)).toBe(example !== 'likes')
 })
 
@@ -51,11 +37,11 @@ test('a file can be renamed by hand, and the report uses the new names', { timeo
       .replace('"totals"', '"Größe"')
       .replace('"ttlMs": 1500', '"ttlMs": 60000')
   const folder = await create('likes', edit)
-  const { code, out } = await runOrreryCli('board', 'test', folder)
+  const { code, out } = await runCommand('board', 'test', folder)
   expect(code).toBe(3)
   expect(out).toContain('✗ A read of Größe is at most 2 s old.')
   expect(out).toContain('11 held, 1 broken, 0 not tested')
-  const again = await runOrreryCli('board', 'new', folder, '--example', 'likes')
+  const again = await runCommand('board', 'new', folder, '--example', 'likes')
   expect(again.error).toContain('Nothing was written')
 })
 
@@ -64,7 +50,7 @@ test('the report starts with the tested load and keeps a lost requirement', {
 }, async () => {
   const edit = (text: string) =>
     text.replace('"replaceIfVersion"', '"replace"').replace(/"rate": [\d.]+/, '"rate": 1000000')
-  const { out } = await runOrreryCli('board', 'test', await create('file-sync', edit))
+  const { out } = await runCommand('board', 'test', await create('file-sync', edit))
   expect(out.split('\n')[1]).toMatch(/^Tested with \d\d? requests .* not with the declared 1,000,/)
   expect(out).toMatch(/– If several requests change the same row .*\n +Not tested\. With “Replace”/)
   expect(out).toMatch(/At \d\d? requests per second: .* 1 not tested/)
@@ -79,7 +65,7 @@ test.each([
   ['"Likes"', `"${'x'.repeat(70_000)}"`, 'the limit is 65536'],
 ])('a mistake at %s is reported with its place', async (before, after, message) => {
   const folder = await create('likes', (text) => text.replace(before, after))
-  const { code, error, out } = await runOrreryCli('board', 'test', folder, '--json')
+  const { code, error, out } = await runCommand('board', 'test', folder, '--json')
   expect([code, JSON.parse(out).passed]).toEqual([1, false])
   expect(error).toContain(message)
 })
