@@ -26,7 +26,7 @@ test('a run does not appear under the name of other code', async ({ orrery }) =>
     await expect(app.ended).toHaveCount(0)
   })
 
-  await test.step('an outdated run has the name of its own variant', async () => {
+  await test.step('an outdated run names the variant that ran', async () => {
     await app.run()
     await app.variant('naive')
     await expect(toolbar).toContainText('Outdated run: ')
@@ -65,7 +65,8 @@ test('an experiment shows no failure before its verdict', async ({ orrery }) => 
   await new AppPageObject(page).pasteFile(`${solution}export const unused = 1\n`)
   await expect(page.locator('.excerpt-head').getByRole('button', { name: 'Reset' })).toBeEnabled()
   await page.evaluate(() => {
-    const selector = '.edit-outcome:has([data-status=checking]) .result-row'
+    const selector =
+      'body:has(.edit-outcome [data-status=checking]) :is(.edit-outcome .result-row, .mark-exception)'
     const look = () => document.querySelector(selector) && Reflect.set(window, 'sawFailure', true)
     new MutationObserver(look).observe(document, { childList: true, subtree: true })
   })

@@ -40,7 +40,7 @@ export interface SectionReport {
   readonly chapter: string
   /** Markdown. */
   readonly text: string
-  /** The Mermaid source of the diagram beside the text. */
+  /** The Mermaid source of the section's diagram. */
   readonly diagram: string | null
   readonly code: (CodeExcerpt & { readonly variant: string }) | null
   /** The results, the reason that there are none, or null if the section has no run. */

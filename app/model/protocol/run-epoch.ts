@@ -20,7 +20,7 @@ export interface RunDate {
   readonly epochMs: number
 }
 
-/** Only a live run has dates of its own. It takes a later one if it has waited for its program. */
+/** Only a live run has the real date. It takes a later one if it has waited for its program. */
 export function listRunDates(recording: LiveRecording | undefined): RunDate[] {
   if (recording === undefined) return []
   const changes = recording.inputs.flatMap((input) =>

@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 import { createStore, useStore } from '../../create-store.ts'
+import { LoadingState } from './LoadingState.tsx'
 
 /** A component whose code is loaded separately from the main bundle. */
 export interface LazyComponent<Props> {
@@ -15,6 +16,7 @@ export interface LazyComponent<Props> {
  */
 export function createLazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
+  usualFallback: ReactNode = null,
 ): LazyComponent<Props> {
   const store = createStore<{ Come: ComponentType<Props> | null; error: unknown }>({
     Come: null,
@@ -28,7 +30,10 @@ export function createLazyComponent<Props extends object>(
     )
     return loading
   }
-  function LazyWrapper({ fallback = null, ...props }: Props & { fallback?: ReactNode }): ReactNode {
+  function LazyWrapper({
+    fallback = usualFallback,
+    ...props
+  }: Props & { fallback?: ReactNode }): ReactNode {
     void fetch()
     const { Come: Loaded, error } = useStore(store, (state) => state)
     if (error !== null) throw error
@@ -36,3 +41,8 @@ export function createLazyComponent<Props extends object>(
   }
   return Object.assign(LazyWrapper, { fetch })
 }
+
+/** A component that fills the window says that it is loading, so that the window is never blank. */
+export const createLazyPage = <Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): LazyComponent<Props> => createLazyComponent(load, <LoadingState />)

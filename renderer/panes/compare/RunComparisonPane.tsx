@@ -11,6 +11,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
+import { EmptyRunHint } from '../../workspace/run-history/EmptyRunHint.tsx'
 import { getRunNotReproducibleMessage } from '../../workspace/run-settings/not-reproducible-notice.ts'
 import { AlignedEventList } from './AlignedEventList.tsx'
 import { CostComparisonTable } from './CostTable.tsx'
@@ -76,7 +77,11 @@ function ComparisonPlaceholder({ onEnd, keepFocus }: { onEnd: () => void; keepFo
     return (
       <EmptyState>
         <p>{t('compare.empty')}</p>
-        {run === 'idle' && <p>{t('compare.runFirst', { keys: formatShortcut('run') ?? '' })}</p>}
+        {run === 'idle' && (
+          <EmptyRunHint>
+            {t('compare.runFirst', { keys: formatShortcut('run') ?? '' })}
+          </EmptyRunHint>
+        )}
       </EmptyState>
     )
   }

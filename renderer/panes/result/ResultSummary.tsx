@@ -36,11 +36,10 @@ import { usePreparedSuggestion } from './execute-experiment-runs.ts'
 import { OtherScenarios } from './OtherScenarios.tsx'
 import { useFailsElsewhere } from './other-scenarios-store.ts'
 import { useComparisonWithoutInputs } from './use-edit-comparison.ts'
-import { useExperimentVerdict } from './use-experiment-verdict.ts'
+import { isAwaitingVerdict } from './use-experiment-verdict.ts'
 import type { RunFindings } from './use-run-findings.ts'
 
 const maxRequestGroups = 3
-const noFailures = { exception: undefined, failedRequests: [], unreadQueues: [] }
 
 /** The Result tab: the verdict, what went wrong, and what the edit changed. */
 export function ResultSummary(props: {
@@ -49,7 +48,7 @@ export function ResultSummary(props: {
   isOutdated: boolean
 }) {
   const { findings, experiment, isOutdated } = props
-  const { comparison } = findings
+  const { comparison, judging, exception, failedRequests, unreadQueues } = findings
   const status = useRun(getRunStatus)
   const result = useRun((run) => (run.isWaiting || run.refused ? null : run.result))
   const isSuggested = comparison !== null && isSuggestedCode(findings, experiment)
@@ -61,11 +60,8 @@ export function ResultSummary(props: {
   )
   const shown = omitsInputs ? withoutInputs : comparison
   usePreparedSuggestion(experiment, isOutdated)
-  const judged = useExperimentVerdict(experiment)
-  const { verdict, problem, progress, cancel } = judged ?? {}
-  const checking = judged && !verdict && !problem ? deriveProgressVerdict(progress) : null
-  // The suggested code can have the same failures, so only the verdict can say what they mean.
-  const { exception, failedRequests, unreadQueues } = checking ? noFailures : findings
+  const { verdict, problem, progress, cancel } = judging ?? {}
+  const checking = isAwaitingVerdict(judging) ? deriveProgressVerdict(progress) : null
   const isDone = verdict?.isDone === true
   const hidesQuantity =
     checking !== null ||
@@ -79,7 +75,7 @@ export function ResultSummary(props: {
   const leadsWithChanges = isSuggested || (isDone && !exception)
   const isFailure = verdict ? !isDone : status === 'failed' || exception !== undefined
   const experimentStatus = verdict ? deriveExperimentVerdict(verdict).status : 'inconclusive'
-  const shownStatus = checking ? 'running' : judged ? experimentStatus : status
+  const shownStatus = checking ? 'running' : judging ? experimentStatus : status
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="edit-outcome" aria-label={t('editOutcome.title')} tabIndex={0}>
@@ -103,7 +99,7 @@ export function ResultSummary(props: {
             </span>
           </>
         )}
-        {judged === null && (
+        {judging === null && (
           <>
             {isOutdated ? <Icon name="clock" size={14} /> : <VerdictIcon findings={findings} />}
             <span>{describeVerdict(status, result)}</span>
@@ -137,7 +133,7 @@ export function ResultSummary(props: {
             original={comparison?.original.result.checks}
             verdict={verdict?.isOfDisplayedRun ? verdict : undefined}
           />
-          {!isSuggested && judged === null && (
+          {!isSuggested && judging === null && (
             <OtherScenarios {...{ findings, result, isOutdated }} />
           )}
         </>
@@ -176,7 +172,8 @@ export function VerdictIcon({ findings }: { findings: RunFindings }) {
   const status = useRun(getRunStatus)
   const failsElsewhere = useFailsElsewhere()
   if (status === 'running' || status === 'covered') return null
-  if (status === 'passed' && findings.isPending) return <Icon name="clock" size={14} />
+  const isPending = status === 'passed' && findings.isPending
+  if (isPending || isAwaitingVerdict(findings.judging)) return <Icon name="clock" size={14} />
   const hasErrors = findings.exception || findings.failedRequests.length > 0 || failsElsewhere
   const icon = status === 'refused' ? 'cross' : verdictIcons[status]
   return <Icon name={status === 'passed' && hasErrors ? 'warning' : icon} size={14} />

@@ -113,7 +113,7 @@ async function judge(
 }
 
 /** Nothing is set before the first run starts. */
-interface Judging {
+export interface Judging {
   readonly progress?: JudgeProgress
   /** Present during checking. */
   readonly cancel?: () => void
@@ -121,6 +121,9 @@ interface Judging {
   /** Why the check ended without a verdict. */
   readonly problem?: string
 }
+
+export const isAwaitingVerdict = (judging: Judging | null): boolean =>
+  judging !== null && !judging.verdict && !judging.problem
 
 /** Returns null unless a completed run of the experiment's draft or suggestion is displayed. */
 export function useExperimentVerdict(experiment: Experiment | undefined): Judging | null {

@@ -8,6 +8,7 @@ import { listNewUnreadQueues } from '../../../app/analysis/compare/unread-queues
 import type { LabContents } from '../../../app/contract/api.ts'
 import { isRealTimeHost } from '../../../app/model/protocol/run-types.ts'
 import type { BrokerBacklog } from '../../../app/model/trace/indexes/in-flight-messages.ts'
+import type { Experiment } from '../../base/store/code-tab.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
 import { getRunOrigin } from '../../base/store/run-code.ts'
 import type { FileTextsByName } from '../../base/store/variant-files.ts'
@@ -19,6 +20,7 @@ import { useRunProblem } from '../../workspace/run-history/use-run-problem.ts'
 import type { EditorLineMark } from '../editor/decorations.ts'
 import { type EditComparison, useEditComparison } from './use-edit-comparison.ts'
 import { type EditRecording, useEditRecording } from './use-edit-recording.ts'
+import { isAwaitingVerdict, type Judging, useExperimentVerdict } from './use-experiment-verdict.ts'
 
 export interface RunFindings {
   readonly contents: LabContents
@@ -26,6 +28,8 @@ export interface RunFindings {
   /** True while the original run executes. Until then, nothing is known to be new. */
   readonly isPending: boolean
   readonly recording: EditRecording
+  /** Null unless the run belongs to an experiment. */
+  readonly judging: Judging | null
   readonly exception: NewException | undefined
   readonly failedRequests: readonly FailedRequestGroup[]
   readonly unreadQueues: readonly BrokerBacklog[]
@@ -36,8 +40,7 @@ export interface RunFindings {
 }
 
 interface FindingOptions {
-  /** The changes that come first. */
-  readonly expected?: readonly string[] | undefined
+  readonly experiment?: Experiment | undefined
   /** Lines are recorded only for a visible editor. */
   readonly showsEditor: boolean
   /** The files that an experiment has supplied, whose lines are not the learner's edits. */
@@ -46,7 +49,7 @@ interface FindingOptions {
 
 export function useRunFindings(
   state: OpenLabState,
-  { expected, showsEditor, supplied }: FindingOptions,
+  { experiment, showsEditor, supplied }: FindingOptions,
 ): RunFindings {
   const { contents } = state
   const result = useRun((run) => (run.isWaiting || run.refused ? null : run.result))
@@ -55,12 +58,14 @@ export function useRunFindings(
   // A run that aborted could hang again if it were recorded.
   const isExamined = useIsOwnRun() && result !== null && getRunVerdict(result) !== 'aborted'
   const { original, isPending } = useOriginalRun(isExamined ? request : null)
-  const comparison = useEditComparison(original, expected)
+  const comparison = useEditComparison(original, experiment?.suggestion.expected)
   const isRecorded = isExamined && showsEditor && !isPending && !isRealTimeHost(result.host)
   const recording = useEditRecording(state, comparison, isRecorded, supplied)
   const { steps, changed } = recording
   const before = original?.indexes.trace
-  const isReady = isExamined && !isPending
+  const judging = useExperimentVerdict(experiment)
+  // The suggested code can have the same failures, so only the verdict can say what they mean.
+  const isReady = isExamined && !isPending && !isAwaitingVerdict(judging)
   const problem = useRunProblem()
   const exception = useMemo(() => {
     const found = isReady ? findNewException(before, trace, steps, changed) : undefined
@@ -95,6 +100,7 @@ export function useRunFindings(
     comparison,
     isPending,
     recording,
+    judging,
     exception,
     failedRequests,
     unreadQueues,

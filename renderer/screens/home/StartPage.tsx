@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { parseCourseUrlHash } from '../../../app/content/course/course-url.ts'
 import { parseNotebookUrlHash } from '../../../app/content/notebook/notebook-url.ts'
-import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { createLazyPage } from '../../base/controls/lazy-component.tsx'
 import { findMainPage, pathUrlHash } from '../../base/store/main-pages.ts'
 import { parseRaceUrlHash } from '../../base/store/race-url.ts'
 import { useWorkVersion } from '../../base/store/watch-saved-work.ts'
@@ -17,20 +17,18 @@ import { loadStudyResults } from '../study/study-results.ts'
 import { HomePage } from './HomePage.tsx'
 import { PathPage } from './PathPage.tsx'
 
-const ReviewSheetPage = createLazyComponent(
+const ReviewSheetPage = createLazyPage(
   async () => (await import('../study/ReviewSheetPage.tsx')).ReviewSheetPage,
 )
-const RevisitPage = createLazyComponent(
+const RevisitPage = createLazyPage(
   async () => (await import('../study/RevisitPage.tsx')).RevisitPage,
 )
-const CoursePage = createLazyComponent(
-  async () => (await import('../course/CoursePage.tsx')).CoursePage,
-)
-const NotebookScreen = createLazyComponent(
+const CoursePage = createLazyPage(async () => (await import('../course/CoursePage.tsx')).CoursePage)
+const NotebookScreen = createLazyPage(
   async () => (await import('../notebook/NotebookScreen.tsx')).NotebookScreen,
 )
-const RacePage = createLazyComponent(async () => (await import('../races/RacePage.tsx')).RacePage)
-const HelpPage = createLazyComponent(async () => (await import('../help/HelpPage.tsx')).HelpPage)
+const RacePage = createLazyPage(async () => (await import('../races/RacePage.tsx')).RacePage)
+const HelpPage = createLazyPage(async () => (await import('../help/HelpPage.tsx')).HelpPage)
 
 /** Shows a main page or a help page while no lab is open. */
 export function StartPage() {

@@ -77,7 +77,7 @@ function OpenCodeTab({ state }: { state: OpenLabState }) {
   }, [mode, experiment])
   const showsEditor = !experiment || mode === 'editor'
   const findings = useRunFindings(state, {
-    expected: suggestion?.expected,
+    experiment,
     showsEditor,
     supplied: draft?.start,
   })

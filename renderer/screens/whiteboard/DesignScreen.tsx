@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { createLazyPage } from '../../base/controls/lazy-component.tsx'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
@@ -22,7 +22,7 @@ import { Failure } from './result/Failure.tsx'
 import { StageLoader } from './StageLoader.tsx'
 import { DebriefTray } from './Tray.tsx'
 
-const OwnDesignScreen = createLazyComponent(
+const OwnDesignScreen = createLazyPage(
   async () => (await import('./OwnDesignScreen.tsx')).OwnDesignScreen,
 )
 

@@ -1,6 +1,6 @@
 import { KeyboardShortcutsDialog } from '../../base/commands/KeyboardShortcutsDialog.tsx'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
-import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { createLazyComponent, createLazyPage } from '../../base/controls/lazy-component.tsx'
 import { TooltipProvider } from '../../base/controls/Tooltip.tsx'
 import { useWindowSize } from '../../base/controls/use-window-size.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -47,15 +47,15 @@ const Palette = createLazyComponent(
   async () => (await import('../palette/CommandPalette.tsx')).CommandPalette,
 )
 
-const GuideScreen = createLazyComponent(
+const GuideScreen = createLazyPage(
   async () => (await import('../../screens/guide/GuideScreen.tsx')).GuideScreen,
 )
 
-const InterviewScreen = createLazyComponent(
+const InterviewScreen = createLazyPage(
   async () => (await import('../../screens/interview/InterviewScreen.tsx')).InterviewScreen,
 )
 
-const AnswerScreen = createLazyComponent(
+const AnswerScreen = createLazyPage(
   async () => (await import('../../screens/answer/AnswerScreen.tsx')).AnswerScreen,
 )
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useEffect } from 'react'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
-import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { createLazyComponent, createLazyPage } from '../../base/controls/lazy-component.tsx'
 import { SplitPanes } from '../../base/controls/SplitPanes.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
@@ -25,30 +25,30 @@ import { maximizeCodeLayout, type WindowLayout } from './choose-window-layout.ts
 import { LessonPane } from './LessonPane.tsx'
 
 // The run panes are half of the bundle, so they load lazily and the lesson appears first.
-const Live = createLazyComponent(
+const Live = createLazyPage(
   async () => (await import('../../screens/live/LiveScreen.tsx')).LiveScreen,
 )
-const Stage = createLazyComponent(
+const Stage = createLazyPage(
   async () => (await import('../../screens/explore/SimulationView.tsx')).SimulationView,
 )
-const ShortStage = createLazyComponent(
+const ShortStage = createLazyPage(
   async () =>
     (await import('../../screens/explore/CompactSimulationViews.tsx')).StackedSimulationView,
 )
-const TabbedStage = createLazyComponent(
+const TabbedStage = createLazyPage(
   async () =>
     (await import('../../screens/explore/CompactSimulationViews.tsx')).TabbedSimulationView,
 )
-const Code = createLazyComponent(
+const Code = createLazyPage(
   async () => (await import('../../screens/explore/CompactSimulationViews.tsx')).StandaloneCodeView,
 )
 const LessonStage = createLazyComponent(
   async () => (await import('../../screens/read/LessonStage.tsx')).LessonStage,
 )
-const Solve = createLazyComponent(
+const Solve = createLazyPage(
   async () => (await import('../../screens/solve/SolveLayout.tsx')).SolveLayout,
 )
-const DesignScreen = createLazyComponent(
+const DesignScreen = createLazyPage(
   async () => (await import('../../screens/whiteboard/DesignScreen.tsx')).DesignScreen,
 )
 

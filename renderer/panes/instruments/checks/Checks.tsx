@@ -12,8 +12,8 @@ import { describeCheckOutcome, getCheckIcon } from '../../../workspace/current-r
 import { listUnevaluatedChecks } from '../../../workspace/current-run/run-verdict.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../../workspace/run-history/branch-tree.ts'
+import { EmptyRunHint } from '../../../workspace/run-history/EmptyRunHint.tsx'
 import { showFailure } from '../../story/chosen-failure.ts'
-import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
 import './checks.css'
 

@@ -6,7 +6,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import type { RunStore } from '../../../workspace/current-run/run-store.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { createWhatIfMenuHandler } from '../../../workspace/run-history/branch-run.ts'
-import { EmptyRunHint } from '../EmptyRunHint.tsx'
+import { EmptyRunHint } from '../../../workspace/run-history/EmptyRunHint.tsx'
 import { type DisplayedLane, useDisplayedLanes } from '../use-displayed-lanes.ts'
 import {
   countLaneHeaderRows,

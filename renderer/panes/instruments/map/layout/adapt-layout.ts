@@ -70,7 +70,7 @@ function keepCardSizes(system: SystemTopology, { nodes }: MapLayoutGraph): Syste
   return { ...system, parties }
 }
 
-/** Maps each node ID to its column. A new node goes beside a node with which it communicates. */
+/** Maps each node ID to its column. A new node goes next to a node that it talks to. */
 function keepColumns({ groups, edges }: MapLayoutGraph, layers: LayoutLayers): Map<string, number> {
   const ranks = new Map<string, number>()
   for (const [rank, layer] of layers.entries())

@@ -4,9 +4,9 @@ import { t } from '../../base/i18n/translate.ts'
 import { connectionStore } from '../../base/store/connection.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
-import type { RunState } from '../../workspace/current-run/run-state.ts'
-import { useRun } from '../../workspace/current-run/use-run.ts'
-import { backgroundRunStore } from '../../workspace/run-history/background-runs.ts'
+import type { RunState } from '../current-run/run-state.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { backgroundRunStore } from './background-runs.ts'
 
 const isInProgress = ({ phase }: RunState) => phase === 'starting' || phase === 'running'
 
