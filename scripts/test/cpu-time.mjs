@@ -30,18 +30,27 @@ function readProcess(pid) {
  */
 export function measureCpuTime(rootPid) {
   if (process.platform !== 'linux' || rootPid === undefined) return { stop: () => {}, at: () => 0 }
+  /** The ticks of each running descendant. The system reuses the IDs of processes that end. */
   const ticksByPid = new Map([[rootPid, 0]])
+  /** @type {Set<number>} */
+  let unrelated = new Set()
+  let endedTicks = 0
   /** @type {{ ms: number, ticks: number }[]} */
   const samples = []
   const poll = () => {
-    const pids = readdirSync('/proc').map(Number).filter(Number.isInteger)
-    let kernelTicks = 0
-    for (const { pid, parent, ownTicks, childTicks } of pids.flatMap(readProcess)) {
-      if (!ticksByPid.has(pid) && !ticksByPid.has(parent)) continue
-      ticksByPid.set(pid, ownTicks)
-      kernelTicks += ownTicks + childTicks
+    const pids = new Set(readdirSync('/proc').map(Number).filter(Number.isInteger))
+    unrelated = unrelated.intersection(pids)
+    for (const [pid, ticks] of ticksByPid) {
+      if (!pids.has(pid) && ticksByPid.delete(pid)) endedTicks += ticks
     }
-    const polledTicks = [...ticksByPid.values()].reduce((a, b) => a + b)
+    let kernelTicks = 0
+    for (const found of [...pids.difference(unrelated)].flatMap(readProcess)) {
+      if (ticksByPid.has(found.pid) || ticksByPid.has(found.parent)) {
+        ticksByPid.set(found.pid, found.ownTicks)
+        kernelTicks += found.ownTicks + found.childTicks
+      } else unrelated.add(found.pid)
+    }
+    const polledTicks = [...ticksByPid.values()].reduce((a, b) => a + b, endedTicks)
     const ticks = Math.max(samples.at(-1)?.ticks ?? 0, kernelTicks, polledTicks)
     samples.push({ ms: Date.now(), ticks })
   }
