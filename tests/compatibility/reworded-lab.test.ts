@@ -14,7 +14,7 @@ import { startBackend } from '../../main/start-backend.ts'
 import { findReleasedIdProblems } from '../../scripts/release/released-items.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { adoptDataFolder } from '../support/adopt-data-folder.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
@@ -149,7 +149,7 @@ test('new reviews and answers are stored under their IDs', async () => {
 
 test('JSON output has the IDs of checks and comparisons', async () => {
   const folder = path.join(patternsFolder, 'retry')
-  const { out } = await runOrreryCli('run', folder, '--comparisons', '--json')
+  const { out } = await runCommand('run', folder, '--comparisons', '--json')
   expect(JSON.parse(out)).toMatchObject({
     checks: [
       { id: checkId, name: 'the attempts are bounded', held: true },

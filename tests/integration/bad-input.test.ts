@@ -3,8 +3,8 @@
 import { readFileSync, truncateSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { runOrreryCli } from '../support/build.ts'
 import { requiresPosix } from '../support/prerequisites.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -18,11 +18,11 @@ function createFolder(files: Record<string, string>): string {
 test('a wrong answer with very long words, lines, and gaps gets its report', async () => {
   const folder = path.join(createFolder({}), 'answer')
   const exercise = ['exercise', 'retry', 'cap-the-backoff']
-  await runOrreryCli(...exercise, '--start', folder)
+  await runCommand(...exercise, '--start', folder)
   const comments = ['3fa9'.repeat(50_000), 'a = '.repeat(25_000), `${' '.repeat(150_000)}.`]
   const shop = readFileSync(path.join(folder, 'shop.ts'), 'utf8')
   writeFiles(folder, { 'shop.ts': [shop, ...comments].join('\n// ') + '\n'.repeat(30_000) })
-  const { code, out, error } = await runOrreryCli(...exercise, '--code', folder)
+  const { code, out, error } = await runCommand(...exercise, '--code', folder)
   expect(code, out + error).toBe(3)
   expect(out).toContain('observed')
 })
@@ -30,7 +30,7 @@ test('a wrong answer with very long words, lines, and gaps gets its report', asy
 test('a source file beyond a limit is named, together with the limit', async () => {
   const proto = readFileSync('patterns/rpc-and-rest/services/proto/bank.proto', 'utf8')
   const folder = createFolder({ 'proto/bank.proto': proto + '\n'.repeat(34_000) })
-  const run = () => runOrreryCli('run', 'rpc-and-rest', '--code', folder)
+  const run = () => runCommand('run', 'rpc-and-rest', '--code', folder)
   expect((await run()).error).toMatch(/bank\.proto:1: this file has 34,\d+ lines.* 32,767 lines/i)
   const refusal = {
     code: 2,
@@ -46,14 +46,14 @@ test('a source file beyond a limit is named, together with the limit', async () 
 test('a service file with too many lines is named, together with the limit', async () => {
   const shop = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const folder = createFolder({ 'shop.ts': '\n'.repeat(33_000) + shop })
-  const { error } = await runOrreryCli('run', 'retry', '--code', folder)
+  const { error } = await runCommand('run', 'retry', '--code', folder)
   expect(error).toMatch(/shop\.ts:1: this file has 33,\d+ lines.* 32,768/i)
 })
 
 test('the color codes in a service’s log do not reach the output', async () => {
   const shop = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   const folder = createFolder({ 'shop.ts': `${shop}console.log('a \\x1b[31mred\\x1b[0m word')` })
-  const { out } = await runOrreryCli('run', 'retry', '--code', folder, '--watch')
+  const { out } = await runCommand('run', 'retry', '--code', folder, '--watch')
   expect(out).toContain('a red word')
   expect(out).not.toContain('\x1b')
 })
@@ -64,13 +64,7 @@ test.runIf(requiresPosix())('a verdict appears if its file cannot be saved', asy
   // The program moves the folder, so every later write fails.
   const program = `account=mv "${folder}/results" "${folder}/moved"; echo moved it; false`
   const exercise = ['exercise', 'idempotency', 'store-key-atomically']
-  const { code, out, error } = await runOrreryCli(
-    ...exercise,
-    '--service',
-    program,
-    '--result',
-    file,
-  )
+  const { code, out, error } = await runCommand(...exercise, '--service', program, '--result', file)
   expect(out).toContain('moved it')
   expect(error).toContain(`${file} could not be saved`)
   expect(error).not.toMatch(/^\s+at /m)

@@ -1,4 +1,5 @@
 /** Tests the arguments, output, and exit codes of the command line. */
+
 import { once } from 'node:events'
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -7,6 +8,7 @@ import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
 import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 import { isThoroughTestRun } from '../support/test-scope.ts'
@@ -24,7 +26,7 @@ const shipped = (file: string) => readFileSync(path.join(repositoryRoot, 'patter
 
 test('--set accepts the ID and the alias of a parameter, and JSON output has the ID', async () => {
   const run = async (setting: string) => {
-    const { out, error } = await runOrreryCli('run', 'rate-limiting', '--set', setting, '--json')
+    const { out, error } = await runCommand('run', 'rate-limiting', '--set', setting, '--json')
     const { knobs, fingerprint } = JSON.parse(out)
     return { knobs, fingerprint, error }
   }
@@ -35,7 +37,7 @@ test('--set accepts the ID and the alias of a parameter, and JSON output has the
 
 describe('list', () => {
   test('describes each lab with --json', async () => {
-    const { code, out, error } = await runOrreryCli('list', '--json')
+    const { code, out, error } = await runCommand('list', '--json')
     expect({ code, error }).toEqual({ code: 0, error: '' })
     const labs = JSON.parse(out) as Record<string, unknown>[]
     const ids = labs.map(({ id }) => id)
@@ -67,7 +69,7 @@ describe('list', () => {
   })
 
   test('prints chapters and labs without color to a pipe', async () => {
-    const { code, out } = await runOrreryCli('list')
+    const { code, out } = await runCommand('list')
     expect(code).toBe(0)
     expect(out).toMatch(/^Traffic\n {2}load-balancer {2}/m)
     expect(out).not.toContain('\x1b')
@@ -102,12 +104,12 @@ describe('run', () => {
     )
     const { wallMs: _, ...again } = JSON.parse(second.out)
     expect(again).toEqual(result)
-    const other = JSON.parse((await runOrreryCli(...args.with(3, '8'))).out)
+    const other = JSON.parse((await runCommand(...args.with(3, '8'))).out)
     expect(other.fingerprint).not.toBe(result.fingerprint)
   })
 
   test('prints the trace, checks, latencies, fingerprint, and the command that repeats the run', async () => {
-    const { code, out, error } = await runOrreryCli(
+    const { code, out, error } = await runCommand(
       'run',
       'transactional-outbox',
       '--variant',
@@ -129,7 +131,7 @@ describe('run', () => {
     expect(out).toMatch(/^Latency \(ms\) +count +rate\/s +P50 +P95 +P99 +P99\.9 +max$/m)
     const fingerprint = /^fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
-    const repeated = await runOrreryCli(...again.split(' '), '--json')
+    const repeated = await runCommand(...again.split(' '), '--json')
     expect(JSON.parse(repeated.out).fingerprint).toBe(fingerprint)
     // Without a terminal, at most one progress line is printed.
     expect(error.split('\n').length).toBeLessThanOrEqual(2)
@@ -138,8 +140,8 @@ describe('run', () => {
   test('prints one line for each event with --watch', async () => {
     const args = ['run', 'circuit-breaker', '--seed', '3']
     const [watched, result] = await Promise.all([
-      runOrreryCli(...args, '--watch'),
-      runOrreryCli(...args, '--json'),
+      runCommand(...args, '--watch'),
+      runCommand(...args, '--json'),
     ])
     const rows = watched.out.split('\n').filter((line) => /^ +\d+\.\d{3} ms {2}/.test(line))
     const { events, fingerprint } = JSON.parse(result.out)
@@ -152,7 +154,7 @@ describe('run', () => {
     const args = ['run', 'load-balancer', '--json']
     const fingerprints = await Promise.all(
       [[], ['--set', 'rate=50'], ['--fault', fault]].map(async (more) => {
-        const { code, out } = await runOrreryCli(...args, ...more)
+        const { code, out } = await runCommand(...args, ...more)
         expect(code).toBe(0)
         return JSON.parse(out).fingerprint
       }),
@@ -171,7 +173,7 @@ describe('run --code', () => {
     const deep = folderWith('deep', { 'services/payments.ts': edited, 'lab.ts': 'not looked at' })
     const fingerprints = await Promise.all(
       [flat, deep].map(async (code) => {
-        const { code: exit, out } = await runOrreryCli('run', lab, '--code', code, '--json')
+        const { code: exit, out } = await runCommand('run', lab, '--code', code, '--json')
         expect(exit).toBe(0)
         return JSON.parse(out).fingerprint
       }),
@@ -183,8 +185,8 @@ describe('run --code', () => {
     const copy = path.join(folder, 'copy')
     cpSync(path.join(repositoryRoot, 'patterns', lab), copy, { recursive: true })
     const [own, own2] = await Promise.all([
-      runOrreryCli('run', lab, '--json'),
-      runOrreryCli('run', lab, '--code', copy, '--json'),
+      runCommand('run', lab, '--json'),
+      runCommand('run', lab, '--code', copy, '--json'),
     ])
     expect(JSON.parse(own2.out).fingerprint).toBe(JSON.parse(own.out).fingerprint)
   })
@@ -192,10 +194,10 @@ describe('run --code', () => {
   test('exits with 1 and reports the file and line of a compile error in text and JSON', async () => {
     const broken = folderWith('broken', { 'payments.ts': `${service}\nconst a: = 1\n` })
     const line = service.split('\n').length + 1
-    const result = await runOrreryCli('run', lab, '--code', broken)
+    const result = await runCommand('run', lab, '--code', broken)
     expect(result.code).toBe(1)
     expect(result.error).toMatch(new RegExp(`payments\\.ts:${line}`))
-    const { code, out } = await runOrreryCli('run', lab, '--code', broken, '--json')
+    const { code, out } = await runCommand('run', lab, '--code', broken, '--json')
     expect(code).toBe(1)
     expect(JSON.parse(out).error).toMatchObject({
       code: 'syntax',
@@ -209,7 +211,7 @@ describe('note', () => {
   test('prints the event of each link and the run of each number, and tries other seeds', {
     tags: 'slow',
   }, async () => {
-    const { code, out } = await runOrreryCli('note', 'circuit-breaker', '--seeds', '1')
+    const { code, out } = await runCommand('note', 'circuit-breaker', '--seeds', '1')
     expect(code).toBe(0)
     expect(out).toMatch(
       /\[the breaker opens\]\(@breaker=open\) {2}outage, pattern, seed 1\n +event [\d,]+ /,
@@ -292,7 +294,7 @@ describe('a usage error exits with 2 and prints one line to stderr', () => {
       /^Cannot write the file because the folder .* does not exist\.$/,
     ],
   ])('%s', async (_name, args, message) => {
-    const { code, out, error } = await runOrreryCli(...args())
+    const { code, out, error } = await runCommand(...args())
     expect({ code, out }).toEqual({ code: 2, out: '' })
     const lines = error.trimEnd().split('\n')
     expect(lines.at(-1)).toMatch(message)
@@ -310,7 +312,7 @@ describe('sweep', () => {
   }, async () => {
     const sweep = async (variant: string) => {
       const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
-      const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order', '--json')
+      const { code, out } = await runCommand(...args, ...sample, '--services', 'order', '--json')
       expect(code).toBe(variant === 'pattern' ? 0 : 3)
       return JSON.parse(out)
     }
@@ -339,7 +341,7 @@ describe('sweep', () => {
     timeout: 300_000,
   }, async () => {
     const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
-    const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
+    const { code, out } = await runCommand(...args, ...sample, '--services', 'order')
     expect(code).toBe(3)
     expect(out).toMatch(/ failed a check$/m)
     expect(out).toMatch(/^ {2}seed {9}1$/m)
@@ -348,13 +350,13 @@ describe('sweep', () => {
     const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
     const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
     const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
-    const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
+    const repeated = JSON.parse((await runCommand(...parts, '--json')).out)
     expect(repeated.fingerprint).toBe(fingerprint)
     expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
   })
 
   test('reports the number and rate of runs with --seeds', async () => {
-    const { code, out } = await runOrreryCli('sweep', 'circuit-breaker', '--seeds', '20', '--json')
+    const { code, out } = await runCommand('sweep', 'circuit-breaker', '--seeds', '20', '--json')
     expect(code).toBe(0)
     const result = JSON.parse(out)
     expect(result).toMatchObject({
@@ -372,7 +374,7 @@ describe('files', () => {
     const traced = async (format: string) => {
       const file = path.join(folder, `trace.${format}`)
       if (format === 'chrome') writeFileSync(file, 'old contents')
-      const { code, out } = await runOrreryCli(
+      const { code, out } = await runCommand(
         ...['trace', 'transactional-outbox', '--variant', 'naive', '--format', format, '-o', file],
       )
       expect(code).toBe(0)
@@ -392,7 +394,7 @@ describe('files', () => {
 
   test('writes the metrics, totals, and final tables with run --csv', async () => {
     const directory = folderWith('csv', { 'metrics.csv': 'old contents' })
-    const { code, out, error } = await runOrreryCli(
+    const { code, out, error } = await runCommand(
       'run',
       'transactional-outbox',
       '--json',
@@ -451,7 +453,7 @@ describe('sql', () => {
   test('queries the tables of all services with --json', async () => {
     const query =
       'select count(*) as n, null as none from orders join shipments on order_id = orders.id'
-    const { code, out } = await runOrreryCli('sql', 'transactional-outbox', query, '--json')
+    const { code, out } = await runCommand('sql', 'transactional-outbox', query, '--json')
     expect(code).toBe(0)
     const { columns, rows, at } = JSON.parse(out) as Record<string, unknown>
     expect(columns).toEqual([
@@ -466,14 +468,14 @@ describe('sql', () => {
     tags: 'slow',
   }, async () => {
     const args = ['sql', 'transactional-outbox', 'select id, quantity from orders order by id']
-    const at = await runOrreryCli(...args, '--service', 'order', '--at', '700ms', '--csv')
+    const at = await runCommand(...args, '--service', 'order', '--at', '700ms', '--csv')
     expect(at).toMatchObject({ code: 0, out: 'id,quantity\no-501,3\no-502,1\n' })
-    const start = await runOrreryCli(...args, '--service', 'order', '--at', '0', '--csv')
+    const start = await runCommand(...args, '--service', 'order', '--at', '0', '--csv')
     expect(start).toMatchObject({ code: 0, out: 'id,quantity\n' })
   })
 
   test('exits with 1 and reports the message and position of a SQL error', async () => {
-    const { code, out, error } = await runOrreryCli(
+    const { code, out, error } = await runCommand(
       'sql',
       'transactional-outbox',
       'select nope',
@@ -484,18 +486,12 @@ describe('sql', () => {
   })
 
   test('rejects invalid arguments before the run starts', async () => {
-    const service = await runOrreryCli(
-      'sql',
-      'transactional-outbox',
-      'select 1',
-      '--service',
-      'ordr',
-    )
+    const service = await runCommand('sql', 'transactional-outbox', 'select 1', '--service', 'ordr')
     expect(service).toMatchObject({ code: 2 })
     expect(service.error).toContain(
       'Unknown service "ordr": the valid values are order and shipping',
     )
-    const at = await runOrreryCli('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
+    const at = await runCommand('sql', 'transactional-outbox', 'select 1', '--at', 'noon')
     expect(at).toMatchObject({ code: 2 })
     expect(at.error).toContain(
       '--at must be an event number (1204) or a virtual time (300ms), but it is "noon".',

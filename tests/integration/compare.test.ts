@@ -1,9 +1,10 @@
 /** Tests the `compare` command. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import type { CostTableRow } from '../../app/analysis/compare/cost-table.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
@@ -11,7 +12,7 @@ const folder = createSuiteFolder('orrery-compare-')
 
 /** Runs `compare --json` and returns the parsed output. */
 async function runCompare(...args: string[]) {
-  const { code, out, error } = await runOrreryCli('compare', ...args, '--json')
+  const { code, out, error } = await runCommand('compare', ...args, '--json')
   expect({ code, error }).toEqual({ code: 0, error: '' })
   return JSON.parse(out)
 }
@@ -50,7 +51,7 @@ test.each([
   const { costs, a, b } = await runCompare(...args)
   const [naive, pattern] = await Promise.all(
     ['naive', 'pattern'].map(async (variant) => {
-      const { out } = await runOrreryCli('run', ...args.with(2, variant), '--watch')
+      const { out } = await runCommand('run', ...args.with(2, variant), '--watch')
       return out.split('\n').filter((line) => / shop +send +→ inventory POST /.test(line)).length
     }),
   )
@@ -70,7 +71,7 @@ test.each([
 })
 
 test('distinguishes a difference during startup from one in request handling', async () => {
-  const { out } = await runOrreryCli('compare', 'transactional-outbox', '--variant', 'naive')
+  const { out } = await runCommand('compare', 'transactional-outbox', '--variant', 'naive')
   expect(out).toMatch(
     /^The runs differ during startup, beginning at event 1\. The first difference within a request is at event \d{2}, /m,
   )
@@ -78,7 +79,7 @@ test('distinguishes a difference during startup from one in request handling', a
 
 test('shows that the load balancer picks different servers for the same requests', async () => {
   const args = ['compare', 'load-balancer', '--scenario', 'old-server']
-  const { out, code } = await runOrreryCli(...args, '--with-set', 'algorithm=round-robin')
+  const { out, code } = await runCommand(...args, '--with-set', 'algorithm=round-robin')
   expect(code).toBe(0)
   expect(out).not.toContain('\x1b')
   const lines = out.split('\n')
@@ -127,7 +128,7 @@ test('compares two replay files', async () => {
   const files = ['naive', 'pattern'].map((variant) => path.join(folder, `${variant}.orrery`))
   for (const [i, variant] of ['naive', 'pattern'].entries()) {
     const args = ['--variant', variant, '--scenario', 'brown-out', '--save', files[i]!]
-    expect((await runOrreryCli('run', 'retry', ...args)).code).toBe(0)
+    expect((await runCommand('run', 'retry', ...args)).code).toBe(0)
   }
   const saved = await runCompare(...files)
   const direct = await runCompare('retry', '--variant', 'naive', '--scenario', 'brown-out')
@@ -136,7 +137,7 @@ test('compares two replay files', async () => {
     direct.costs,
     direct.divergence,
   ])
-  const printed = await runOrreryCli('compare', ...files)
+  const printed = await runCommand('compare', ...files)
   expect(printed.out).toMatch(
     /^ {2}A {2}naive\.orrery \(naive, brown-out, seed 1\) +[\d,]+ events/m,
   )
@@ -144,14 +145,14 @@ test('compares two replay files', async () => {
 })
 
 test('reports invalid comparisons and compile errors', async () => {
-  const alike = await runOrreryCli('compare', 'retry')
+  const alike = await runCommand('compare', 'retry')
   expect(alike).toMatchObject({ code: 2, out: '' })
   expect(alike.error).toMatch(/Both runs would be identical\. Use --with-code DIR, .*naive/)
-  const unknown = await runOrreryCli('compare', 'retry', '--with-variant', 'naiv')
+  const unknown = await runCommand('compare', 'retry', '--with-variant', 'naiv')
   expect(unknown).toMatchObject({ code: 2, out: '' })
   expect(unknown.error).toContain('Did you mean naive?')
   writeFileSync(path.join(folder, 'order.ts'), 'handle(')
-  const broken = await runOrreryCli('compare', 'transactional-outbox', '--with-code', folder)
+  const broken = await runCommand('compare', 'transactional-outbox', '--with-code', folder)
   expect(broken.code).toBe(1)
   expect(broken.error).toMatch(/pattern with .*order\.ts:1/)
 })

@@ -9,7 +9,7 @@ import type { RunSpec } from '../../app/model/protocol/run-types.ts'
 import type { SweepCoverage, SweepResult, SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import { sampleEvenlyFromGroups } from '../../app/simulation/judging/sweep/sampling.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
@@ -196,11 +196,11 @@ test('the command line prints what was and was not tried', async () => {
   const folder = createTestFolder('orrery-sweep-')
   writeFiles(folder, shopFiles)
   const sweepArgs = ['sweep', folder, '--crash-points']
-  const { out } = await runOrreryCli(...sweepArgs, '--max', '1')
+  const { out } = await runCommand(...sweepArgs, '--max', '1')
   expect(out).toMatch(/^ {4}shop#2 +1 of \d+ points$/m)
   expect(out).toContain('shop#1: skipped because of --max.')
   expect(out).toContain('broker: not used in this run.')
-  const wrong = await runOrreryCli(...sweepArgs, '--crashes', 'some')
+  const wrong = await runCommand(...sweepArgs, '--crashes', 'some')
   expect(wrong.error).toContain('--crashes must be "all" or "calls", but it is "some".')
 }, 120_000)
 

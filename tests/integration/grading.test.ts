@@ -8,7 +8,7 @@ import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/model/protocol/exercise-types.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { readOutboxLab } from '../fixtures/read-outbox-lab.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -117,18 +117,18 @@ test('grades a submission and shows the hint and solution on the command line', 
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
   const args = ['exercise', path.join(repositoryRoot, 'tests/fixtures', lab.id), exercise]
-  const verdict = await runOrreryCli(...args, '--code', answer)
+  const verdict = await runCommand(...args, '--code', answer)
   expect(verdict).toMatchObject({
     code: 3,
     out: expect.stringContaining('was never held'),
   })
   const again = /npm run orrery -- (run .*)/.exec(verdict.out)![1]!
   expect(again).toMatch(/--scenario crash-between --seed 1 --exercise publish-holds/)
-  const json = await runOrreryCli(...args, '--code', answer, '--json')
+  const json = await runCommand(...args, '--code', answer, '--json')
   expect(JSON.parse(json.out)).toMatchObject({ solved: false, runs: 2, failed: { seed: 1 } })
   rmSync(answer, { recursive: true })
-  expect((await runOrreryCli(...args, '--hint')).out).toMatch(/the topic is a column/)
-  const solution = await runOrreryCli(...args, '--solution')
+  expect((await runCommand(...args, '--hint')).out).toMatch(/the topic is a column/)
+  const solution = await runCommand(...args, '--solution')
   expect(solution.out).toMatch(/^order\.ts:\d+\n {2}.*\n {2}.*\n\+ {5}if \(quantity >= 3\) \{\n/)
   expect(solution.out).toMatch(/Both events commit with the order/)
 })

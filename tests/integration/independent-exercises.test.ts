@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
-import { runOrreryCliIn } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
 
@@ -185,15 +185,14 @@ export default [sometimes('drawn', (run) => ({
 test('writes, runs, and grades the starting code on the command line', async () => {
   const root = createTestFolder('orrery-exercise-')
   writeFiles(path.join(root, 'payment'), createPaymentLab("alias: 'pay'").files)
-  const cli = (...args: string[]) =>
-    runOrreryCliIn(root, 'exercise', './payment', exercise, ...args)
+  const cli = (...args: string[]) => runCommandIn(root, 'exercise', './payment', exercise, ...args)
   const shop = path.join(root, 'answer', 'shop.ts')
   expect((await cli('--start', 'answer')).out).toContain(
     'You can edit shop.ts and add new modules.',
   )
   expect(readFileSync(shop, 'utf8')).toContain('// Charge here.')
   expect((await cli('--solution')).out).toMatch(/- +\/\/ Charge here\.\n\+ +await call/)
-  const run = await runOrreryCliIn(root, 'run', './payment', '--exercise', 'pay')
+  const run = await runCommandIn(root, 'run', './payment', '--exercise', 'pay')
   expect(run.out).toContain('A confirmed order was not charged.')
   expect((await cli('--code', 'answer', '--no-fail-on-violation')).code).toBe(0)
   expect(await cli('--code', 'answer')).toMatchObject({

@@ -12,7 +12,8 @@ import {
 import type { FaultListEntry, UserInput } from '../../app/model/sdk/orrery.d.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { record } from '../stepping/record.ts'
-import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { labsFolder } from '../support/test-scope.ts'
@@ -202,12 +203,12 @@ test('--send reports the responses, and names an invalid entry', async () => {
   const file = path.join(createTestFolder('orrery-send-'), 'inputs.json')
   const entry = { atMs: 4_000, to: 'order', ...order }
   writeFileSync(file, JSON.stringify([entry]))
-  const { out } = await runOrreryCli('run', lab.id, '--send', file, '--json')
+  const { out } = await runCommand('run', lab.id, '--send', file, '--json')
   expect(JSON.parse(out).inputs).toMatchObject([
     { response: { status: 201, body: '{"id":"mine-1"}' } },
   ])
   writeFileSync(file, JSON.stringify([entry, { ...entry, atMs: -1 }]))
-  expect((await runOrreryCli('run', lab.id, '--send', file)).error).toMatch(
+  expect((await runCommand('run', lab.id, '--send', file)).error).toMatch(
     /Entry 2 .*"atMs" must be/s,
   )
 })

@@ -1,16 +1,17 @@
 /** Tests the command line with labs in the user's own folders. */
+
 import { exec, execFile } from 'node:child_process'
 import { readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
-import { runOrreryCliIn } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
 const cwd = createSuiteFolder('orrery-lab-folder-')
 
-const orrery = (...args: string[]) => runOrreryCliIn(cwd, ...args)
+const orrery = (...args: string[]) => runCommandIn(cwd, ...args)
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 function write(folder: string, files: Readonly<Record<string, string>>): void {
   writeFiles(path.join(cwd, folder), files)
@@ -72,14 +73,14 @@ test('new overwrites nothing, and types updates only the declarations', async ()
   expect(() => read('existing/lab.ts')).toThrow('ENOENT')
   write('existing', { ...minimalLab, '.orrery/orrery.d.ts': 'export {}' })
   expect((await orrery('run', './existing')).error).toContain('types ./existing')
-  expect((await runOrreryCliIn(path.join(cwd, 'existing'), 'types')).code).toBe(0)
+  expect((await runCommandIn(path.join(cwd, 'existing'), 'types')).code).toBe(0)
   expect(read('existing/.orrery/orrery.d.ts')).toContain('export function handle')
   expect(read('existing/tsconfig.json')).toBe('{}')
 })
 
 test('a lab without checks runs, but its sweep cannot pass', async () => {
   write('minimal', { ...minimalLab, 'services/stock.ts': service('return 1') })
-  const plain = await runOrreryCliIn(path.join(cwd, 'minimal'), 'run', '.')
+  const plain = await runCommandIn(path.join(cwd, 'minimal'), 'run', '.')
   expect(plain.code).toBe(0)
   expect(plain.error).toContain('services/stock.ts does not run')
   const sweep = await orrery('sweep', 'minimal/', '--seeds', '2')

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { buildAnswerCode } from '../../app/simulation/judging/exercise/exercise-files.ts'
 import { writeStartingCode } from '../../workers/cli/write-starting-code.ts'
 import { withLabSession } from '../labs/verification/lab-session.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
 test.each([
@@ -69,7 +69,7 @@ test.each([
     const folder = createTestFolder('orrery-answer-')
     const mistake = { file: exercise.editable![0]!, find, put }
     writeStartingCode(folder, buildAnswerCode(lab.files, exercise, [...edits, mistake]))
-    const { out, error } = await runOrreryCli('exercise', labId, id, '--code', folder)
+    const { out, error } = await runCommand('exercise', labId, id, '--code', folder)
     expect((out + error).replace(/\s+/g, ' ')).toMatch(message)
   }),
 )

@@ -7,7 +7,7 @@ import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import type { Edit } from '../../app/model/sdk/orrery.d.ts'
 import { applyExerciseEdits } from '../../app/simulation/judging/exercise/apply-edits.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
@@ -53,14 +53,14 @@ createServer((_, response) => response.end(JSON.stringify(reserve()))).listen(pr
   writeFileSync(path.join(folder, 'inventory.ts'), service)
   writeFileSync(path.join(folder, 'lib/stock.ts'), "export const reserve = () => 'reserved'")
   const file = path.join(folder, 'run.orrery')
-  const run = await runOrreryCli('run', 'retry', '--code', folder, '--save', file)
+  const run = await runCommand('run', 'retry', '--code', folder, '--save', file)
   expect(run.code, run.error).toBe(0)
   const text = readFileSync(file, 'utf8')
   expect(Object.keys(JSON.parse(text).code)).toEqual(['inventory.ts', 'lib/stock.ts'])
-  expect(await runOrreryCli('replay', file, '--approve-code')).toMatchObject({
+  expect(await runCommand('replay', file, '--approve-code')).toMatchObject({
     code: 0,
     out: expect.stringMatching(/identical/i),
   })
   writeFileSync(file, text.replace("'reserved'", "'sold out'"))
-  expect((await runOrreryCli('replay', file, '--approve-code')).out).toMatch(/diverge|differ/i)
+  expect((await runCommand('replay', file, '--approve-code')).out).toMatch(/diverge|differ/i)
 })

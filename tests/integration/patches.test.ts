@@ -1,4 +1,5 @@
 /** Tests a lab that uses patches, `shared.json`, and imports from `checks.ts`. */
+
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
@@ -12,7 +13,7 @@ import {
   type SimulationRealm,
 } from '../../workers/simulation/create-sandbox-realm.ts'
 import { describeLab } from '../../workers/simulation/describe-lab.ts'
-import { runOrreryCliIn } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
@@ -46,7 +47,7 @@ beforeAll(() => {
   realm = createSimulationRealm(path.join(repositoryRoot, 'out', 'workers', 'realm.js'))
 })
 
-const orrery = (...args: string[]) => runOrreryCliIn(cwd, ...args)
+const orrery = (...args: string[]) => runCommandIn(cwd, ...args)
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 function write(folder: string, contents: Readonly<Record<string, string>>): void {
   writeFiles(path.join(cwd, folder), contents)

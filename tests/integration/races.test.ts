@@ -7,7 +7,8 @@ import { sweepAndShrink } from '../../app/judge/sweep-and-shrink.ts'
 import type { SweepSpec } from '../../app/model/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { getExerciseStatus } from '../../workers/cli/grade/grade-status.ts'
-import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const createWallet = (lock: string) => `import { db, handle, sleep } from 'orrery'
@@ -71,7 +72,7 @@ afterAll(() => {
   supervisor.close()
 })
 
-const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
+const orrery = (command: string) => runCommandIn(cwd, ...command.split(' '))
 const createSpec = (scenario: string, code = racy) => {
   return { lab, variant: 'pattern', scenario, seed: 1, knobs: {}, code: { 'wallet.ts': code } }
 }

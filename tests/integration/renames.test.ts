@@ -10,7 +10,7 @@ import {
   type RunResult,
 } from '../../app/model/protocol/run-types.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 import { labsFolder } from '../support/test-scope.ts'
@@ -153,7 +153,7 @@ test('an answer that renames what its exercise checks gets no verdict instead of
   const source = readLabFiles(labsFolder, 'message-queue').files['services/reservation.ts']!
   writeFileSync(path.join(folder, 'reservation.ts'), source.replaceAll("'bills'", "'invoices'"))
   const options = ['--code', folder]
-  const { out } = await runOrreryCli('exercise', 'message-queue', 'acknowledge-last', ...options)
+  const { out } = await runCommand('exercise', 'message-queue', 'acknowledge-last', ...options)
   expect(out).toMatch(/no verdict.*Restore the name.*invoices/s)
   expect(out).not.toContain('✗')
 })

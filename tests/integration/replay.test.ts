@@ -5,8 +5,8 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { runOrreryCli } from '../support/build.ts'
 import { requires } from '../support/prerequisites.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const folder = createSuiteFolder('orrery-replay-')
@@ -17,7 +17,7 @@ const outbox = ['transactional-outbox', '--variant', 'naive', '--scenario', 'cra
 
 /** Saves a run and returns the parsed file. */
 async function saveRun(name: string, ...args: string[]): Promise<Record<string, unknown>> {
-  const { code, error } = await runOrreryCli('run', ...args, '--json', '--save', at(name))
+  const { code, error } = await runCommand('run', ...args, '--json', '--save', at(name))
   expect({ code, error }).toMatchObject({ code: 0, error: expect.stringContaining('saved ') })
   return JSON.parse(readFileSync(at(name), 'utf8'))
 }
@@ -32,7 +32,7 @@ test('replays a crash-point run with edited code and faults identically', async 
   const file = await saveRun('crash.orrery', ...outbox, ...args)
   expect(file).toMatchObject({ faults: [JSON.parse(fault)], withoutScenarioFaults: true, seed: 9 })
   expect(file.code).toEqual({ 'order.ts': [...shipped.split('\n'), '// mine, “quoted”', ''] })
-  const { code: exit, out } = await runOrreryCli('replay', at('crash.orrery'), '--approve-code')
+  const { code: exit, out } = await runCommand('replay', at('crash.orrery'), '--approve-code')
   expect(exit).toBe(0)
   expect(out).toContain('✓ replayed: identical')
   expect(out).toContain(`fingerprint  ${file.fingerprint}`)
@@ -46,14 +46,14 @@ test('replay and compare need approval only for a file with unknown code', async
   writeFileSync(edited, JSON.stringify({ ...file, code }))
   const error = expect.stringMatching(/not approved: shop\.ts\..*add --approve-code/)
 
-  const silent = await runOrreryCli('replay', plain, '--json')
+  const silent = await runCommand('replay', plain, '--json')
   expect(JSON.parse(silent.out).expected.fingerprint).toBe(file.fingerprint)
-  expect(await runOrreryCli('replay', edited, '--json')).toEqual({ code: 2, out: '', error })
-  expect(await runOrreryCli('compare', plain, edited)).toEqual({ code: 2, out: '', error })
+  expect(await runCommand('replay', edited, '--json')).toEqual({ code: 2, out: '', error })
+  expect(await runCommand('compare', plain, edited)).toEqual({ code: 2, out: '', error })
 
-  const replayed = await runOrreryCli('replay', edited, '--json', '--approve-code')
+  const replayed = await runCommand('replay', edited, '--json', '--approve-code')
   expect(JSON.parse(replayed.out).verdict).toBe('identical')
-  expect((await runOrreryCli('compare', plain, edited, '--approve-code')).code).toBe(0)
+  expect((await runCommand('compare', plain, edited, '--approve-code')).code).toBe(0)
 })
 
 /** util-linux's `script` gives a command a pseudo-terminal. */
@@ -92,23 +92,23 @@ test('needs no approval for the starting code of an exercise', async () => {
     'repair-the-relay',
   )
   expect(file.code).toBeDefined()
-  expect((await runOrreryCli('replay', at('start.orrery'))).code).toBe(0)
+  expect((await runCommand('replay', at('start.orrery'))).code).toBe(0)
 })
 
 test('shows both sides of a divergence', async () => {
   const file = await saveRun('seed.orrery', 'retry')
   writeFileSync(at('other.orrery'), JSON.stringify({ ...file, seed: 2, shipped: '0'.repeat(16) }))
-  const { code, out } = await runOrreryCli('replay', at('other.orrery'))
+  const { code, out } = await runCommand('replay', at('other.orrery'))
   expect(code).toBe(1)
   expect(out).toMatch(/✗ diverged at event \d+: /)
   expect(out).toContain('have changed since this replay was recorded')
   expect(out).toContain('The original run, as recorded')
-  const compared = await runOrreryCli('compare', at('seed.orrery'), at('other.orrery'))
+  const compared = await runCommand('compare', at('seed.orrery'), at('other.orrery'))
   expect(compared.out).toContain('new run of other.orrery')
   expect(compared.out).not.toContain('new run of seed.orrery')
   const sides = out.split('\n').filter((line) => /^[−+] /.test(line))
   expect(sides.map((line) => line[0]).join('')).toBe('−−−−++++')
-  const json = JSON.parse((await runOrreryCli('replay', at('other.orrery'), '--json')).out)
+  const json = JSON.parse((await runCommand('replay', at('other.orrery'), '--json')).out)
   expect(json).toMatchObject({ verdict: 'diverged', labChanged: true, seed: 2 })
   expect(json.event).toBe(json.until)
   expect(sides[0]).toContain(json.expected.row.slice(20))
@@ -130,17 +130,17 @@ test('reports the diverging batch for a file without rows', async () => {
   )
   const changed = { ...file, batches: wrong, fingerprint: 'f'.repeat(64) }
   writeFileSync(at('batches.orrery'), JSON.stringify(changed))
-  const { code, out } = await runOrreryCli('replay', at('batches.orrery'))
+  const { code, out } = await runCommand('replay', at('batches.orrery'))
   expect(code).toBe(1)
   expect(out).toContain('diverged between events 2,049 and 3,072')
   writeFileSync(at('bare.orrery'), JSON.stringify(file))
-  expect((await runOrreryCli('replay', at('bare.orrery'), '--json')).out).toContain('"identical"')
+  expect((await runCommand('replay', at('bare.orrery'), '--json')).out).toContain('"identical"')
   expect((rows as string[]).length).toBeGreaterThan(10)
 })
 
 test('reports an error for an invalid replay file', async () => {
   const expectRejected = async (args: string[], message: RegExp | string) => {
-    const { code, out, error } = await runOrreryCli('replay', ...args, '--json')
+    const { code, out, error } = await runCommand('replay', ...args, '--json')
     expect({ code, out, error }).toMatchObject({ code: 2, out: '' })
     expect(error).toMatch(message)
   }
@@ -164,6 +164,6 @@ test('reports an error for an invalid replay file', async () => {
     written('rows', { rows: ['AAAA'] }),
     'The events in this replay are damaged.',
   )
-  const scenario = await runOrreryCli('replay', ...written('scenario', { scenario: 'nothing' }))
+  const scenario = await runCommand('replay', ...written('scenario', { scenario: 'nothing' }))
   expect(scenario).toMatchObject({ code: 1, error: expect.stringContaining("'nothing'") })
 })

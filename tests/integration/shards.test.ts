@@ -1,13 +1,14 @@
 /** Tests that `merge` turns the results of `--shard` into the result of one unsharded command. */
+
 import { readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { completeLab, createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
-import { runOrreryCliIn } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
 const cwd = createSuiteFolder('orrery-shards-')
-const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
+const orrery = (command: string) => runCommandIn(cwd, ...command.split(' '))
 const read = (file: string) => readFileSync(path.join(cwd, file), 'utf8')
 
 function write(files: Record<string, string>, folder = '.') {

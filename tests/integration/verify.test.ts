@@ -1,4 +1,5 @@
 /** Tests `orrery verify` on small labs with known defects. */
+
 import { exec } from 'node:child_process'
 import path from 'node:path'
 import { promisify } from 'node:util'
@@ -17,7 +18,8 @@ import {
   createService,
   type LabFileTexts,
 } from '../fixtures/verify-labs.ts'
-import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createSuiteFolder, writeFiles } from '../support/temporary-files.ts'
 
@@ -377,7 +379,7 @@ describe('content', () => {
 })
 
 describe('command line', () => {
-  const orrery = (...args: string[]) => runOrreryCliIn(cwd, 'verify', ...args)
+  const orrery = (...args: string[]) => runCommandIn(cwd, 'verify', ...args)
   function write(folder: string, files: LabFileTexts): void {
     writeFiles(path.join(cwd, folder), files)
   }

@@ -1,11 +1,12 @@
 /** Verifies that replays record library versions and use them to explain a divergence. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
 import { explainReplayVersionDivergence } from '../../app/analysis/replay/version-changes.ts'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createSuiteFolder } from '../support/temporary-files.ts'
 
 const folder = createSuiteFolder('orrery-library-replay-')
@@ -18,7 +19,7 @@ beforeAll(async () => {
   mkdirSync(code)
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')
   writeFileSync(path.join(code, 'shop.ts'), `import 'opossum'\n${shipped}`)
-  await runOrreryCli('run', 'retry', '--code', code, '--save', file)
+  await runCommand('run', 'retry', '--code', code, '--save', file)
   saved = JSON.parse(readFileSync(file, 'utf8'))
 })
 
@@ -30,11 +31,11 @@ test('records the imported libraries and the libraries that they load', () => {
 test('names the changed library only if the run diverges', async () => {
   const libraries = { ...saved.libraries, opossum: { version: '8.1.4', hash: '0'.repeat(16) } }
   writeFileSync(file, JSON.stringify({ ...saved, libraries }))
-  const identical = await runOrreryCli('replay', file, '--approve-code', '--json')
+  const identical = await runCommand('replay', file, '--approve-code', '--json')
   expect(JSON.parse(identical.out)).toMatchObject({ verdict: 'identical', reason: null })
 
   writeFileSync(file, JSON.stringify({ ...saved, libraries, seed: 2 }))
-  const { code, out } = await runOrreryCli('replay', file, '--approve-code')
+  const { code, out } = await runCommand('replay', file, '--approve-code')
   expect(code).toBe(1)
   expect(out).toContain(
     `\nThis run was recorded with opossum 8.1.4, but this installation has ${version}.\n`,

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { searchOrders, viewOrderSteps } from '../../app/judge/plan-orders.ts'
 import type { LevelResult, OrderViews, SessionView } from '../../app/model/protocol/order-types.ts'
 import { addOrderSentences } from '../../workers/cli/output/order-report.ts'
-import { runOrreryCliIn } from '../support/build.ts'
+import { runCommandIn } from '../support/run-command.ts'
 import { supervisor } from '../support/shared-supervisor.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { createTestFolder, writeFiles } from '../support/temporary-files.ts'
@@ -318,7 +318,7 @@ test('the command has exit codes and JSON, and reads a file as Windows saves it'
     'safe.sql': `-- Isolation level: REPEATABLE READ\n${lost}`,
     'typo.sql': lost.replace('set balance', 'set balanse'),
   })
-  const race = (...args: string[]) => runOrreryCliIn(folder, 'race', ...args)
+  const race = (...args: string[]) => runCommandIn(folder, 'race', ...args)
   const failed = await race('windows.sql', '--json')
   expect([failed.code, JSON.parse(failed.out)]).toMatchObject([
     3,

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import {
   describeDuration,
   divideUnits,
+  labRunsFile,
   listAllUnits,
   listCheapFiles,
   listQuickFiles,
@@ -14,10 +15,10 @@ const quick = listQuickFiles()
 const units = listAllUnits()
 const testFiles = repositorySourceFiles.filter((file) => /\.(test|spec)\.\w+$/.test(file))
 
-test('test:full runs every test file', () => {
+test('test:full runs every test file, except the one that repeats a part of another', () => {
   const covered = new Set(units.flatMap(({ files }) => files))
   expect(testFiles.length).toBeGreaterThan(400)
-  expect(testFiles.filter((file) => !covered.has(file))).toEqual([])
+  expect(testFiles.filter((file) => !covered.has(file))).toEqual([labRunsFile])
 })
 
 test('.ci/run can select every test that it does not always run', () => {

@@ -1,27 +1,20 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { runOrreryCli } from '../support/build.ts'
+import { runCommand } from '../support/run-command.ts'
 import { createTestFolder } from '../support/temporary-files.ts'
 
-const readJson = async (...args: string[]) =>
-  JSON.parse((await runOrreryCli(...args, '--json')).out)
+const readJson = async (...args: string[]) => JSON.parse((await runCommand(...args, '--json')).out)
 const bucketFile = 'lib/token-bucket.ts'
 
 test('prints the values of a wrong answer, of one of its lines, and of one request', async () => {
   const folder = createTestFolder('orrery-step-')
-  await runOrreryCli('exercise', 'rate-limiting', 'cap-the-bucket', '--start', folder)
+  await runCommand('exercise', 'rate-limiting', 'cap-the-bucket', '--start', folder)
   const lines = readFileSync(path.join(folder, bucketFile), 'utf8').split('\n')
   const line = lines.findIndex((text) => text.includes('if (!bucket)')) + 1
   lines.splice(line - 1, 0, '  const doubled = burst * 2')
   writeFileSync(path.join(folder, bucketFile), lines.join('\n'))
-  const { out } = await runOrreryCli(
-    'exercise',
-    'rate-limiting',
-    'cap-the-bucket',
-    '--code',
-    folder,
-  )
+  const { out } = await runCommand('exercise', 'rate-limiting', 'cap-the-bucket', '--code', folder)
   expect(out).toContain(
     `${bucketFile}:${line}  const doubled = burst * 2\n      doubled = 5 * 2 = 10`,
   )
@@ -84,6 +77,6 @@ test.each([
   [['--origin', 'a'], '--origin requires --line'],
   [['--request', '99999999'], 'The nearest are'],
 ])('explains the invalid arguments %j', async (args, message) => {
-  const output = await runOrreryCli('step', 'rate-limiting', ...args)
+  const output = await runCommand('step', 'rate-limiting', ...args)
   expect(output).toMatchObject({ code: 2, error: expect.stringContaining(message) })
 })

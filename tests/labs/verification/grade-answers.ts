@@ -32,7 +32,8 @@ export async function gradeAnswers(
   const problems: string[] = []
   let rejections: string[] = []
   const getScope = (index: number): GradingScope | undefined => {
-    if (isThoroughTestRun) return undefined
+    // The reference solution is graded exactly as a learner's answer is.
+    if (isThoroughTestRun || index === 0) return undefined
     if (index < solutions.length) return 'declared-trials'
     return parseRejection(known[index - solutions.length])
   }
@@ -60,7 +61,7 @@ export async function gradeAnswers(
       return results
     },
   })
-  // A requirement can name a default trial, which a solution runs only in a thorough test.
+  // A requirement can name a default trial, which an alternative runs only in a thorough test.
   const ignored = isThoroughTestRun ? [] : ['untested-requirement']
   problems.unshift(
     ...(await session.verify({ only: 'solutions', exercise, wrapExecutor }, ignored)),

@@ -1,4 +1,4 @@
-/** Lets the checks of one lab share the runs of its shipped code. */
+/** Lets the checks of one lab share their runs. */
 import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import type { LabProcessJobHandle } from '../../../app/simulation/supervisor/lab-process-job.ts'
 import type { Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
@@ -11,11 +11,13 @@ interface SharedRun {
   readonly reports: readonly Report[]
 }
 
-/** Returns null for a run with edits, faults, or other options, which no second check needs. */
+/** Returns null for a run with further options, which no second check needs. */
 function formatKey(spec: RunSpec): string | null {
-  const { lab: _lab, history: _history, variant, scenario, seed, knobs, code = {}, ...rest } = spec
-  if (Object.keys({ ...code, ...rest }).length > 0) return null
-  return JSON.stringify([variant, scenario, seed, Object.entries(knobs).sort()])
+  const { lab: _lab, history: _history, variant, scenario, seed, ...settings } = spec
+  const { knobs, code = {}, faults, ...rest } = settings
+  if (Object.keys(rest).length > 0) return null
+  const sorted = [knobs, code].map((values) => Object.entries(values).sort())
+  return JSON.stringify([variant, scenario, seed, sorted, faults])
 }
 
 /** A run that recorded its history also serves a request without one. */

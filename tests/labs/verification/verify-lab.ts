@@ -4,6 +4,7 @@ import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { describeFingerprintChanges } from '../../determinism/runs.ts'
 import { isDeepTestRun, isThoroughTestRun } from '../../support/test-scope.ts'
 import { type LabPart, listChangedParts } from './changed-parts.ts'
+import { checkExperiments } from './check-experiments.ts'
 import { checkChartData, checkChartNames, checkDrawings } from './check-figures.ts'
 import { checkIncidents } from './check-incidents.ts'
 import { checkContent, checkCourseNotes, checkLesson } from './check-lesson.ts'
@@ -83,8 +84,8 @@ export function findLabProblems(
     // The lesson comes first, because its queries repeat a run that is no longer the latest.
     if (isDue('lesson')) {
       const isLessonValid = await run(checkLesson)
-      for (const check of [checkCourseNotes, checkChartNames, checkChartData, checkOverviews])
-        await run(check)
+      if (await run(checkCourseNotes)) await run(checkExperiments)
+      for (const check of [checkChartNames, checkChartData, checkOverviews]) await run(check)
       // These checks would repeat the problems of the links, the views, and the exercises.
       if (isLessonValid && invalid.length === 0) await run(checkDrawings)
       if (session.description.viewsError === undefined) {
