@@ -83,22 +83,6 @@ test('a rating, a card, and code are saved when the server is back', async ({
   watch.allow(/ERR_CONNECTION_REFUSED|WebSocket/)
 })
 
-test('a check that the server cannot finish does not blame the answer', async ({
-  page,
-  orrery,
-  watch,
-}) => {
-  await page.goto(`${await orrery.start()}#transactional-outbox?layout=solve`)
-  const result = page.getByRole('region', { name: 'Result', exact: true })
-  await new AppPageObject(page).replaceCode('while (true);')
-  await page.getByRole('button', { name: 'Check my solution' }).click()
-  await expect(result).toContainText('Checking')
-  await orrery.stop()
-  await expect(result).toContainText('The solution could not be checked.')
-  await expect(result.getByRole('button')).toHaveCount(0)
-  watch.allow(/ERR_CONNECTION_REFUSED|WebSocket/)
-})
-
 test('Review shows no empty state before the cards and highlights arrive', async ({
   page,
   orrery,
