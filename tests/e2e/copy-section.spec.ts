@@ -30,6 +30,8 @@ test('copies what the learner sees of a section and of its run', async ({ orrery
   expect(answered).toMatch(/^ {2}Fails: Every stored order/m)
   // Neither the solution of the experiment nor its result has been shown.
   expect(answered).not.toMatch(/insert into outbox|relay publishes it after the restart/)
+  await note.getByText('Hint', { exact: true }).click()
+  expect(await copy()).toContain('insert into outbox')
 
   await page.getByRole('heading', { name: 'One row, many subscribers' }).click()
   await note.getByRole('textbox', { name: 'SQL' }).fill("select '```<b>' as mine")

@@ -8,7 +8,11 @@ import { fenceText } from '../../../app/analysis/story/format-failure-markdown.t
 const omittedParts =
   '[hidden], h2, svg, footer, .btn, .icon-btn, .note-reference, .go-deeper, .course-try-actions'
 
-const isCopied = (node: Node): boolean => !(node instanceof Element && node.matches(omittedParts))
+/** A hint gives away a part of the solution, so the learner must have opened it. */
+const closedHint = '.course-try-hint:not([open])'
+
+const isCopied = (node: Node): boolean =>
+  !(node instanceof Element && (node.matches(omittedParts) || node.matches(closedHint)))
 
 const escapeText = (text: string): string =>
   text.replace(/\s+/g, ' ').replace(/[\\`*[\]<|~]|\b_|_\b|&(?=#?\w+;)/g, '\\$&')
