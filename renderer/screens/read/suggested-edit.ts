@@ -112,9 +112,11 @@ export function revealStart({ original }: Experiment, start: StartingCode): void
 }
 
 export function editAppliedSuggestion(experiment: Experiment): void {
-  const { original, code, start } = experiment
+  const { suggestion, original, code } = experiment
   const draft = getDraft(experiment, 'applied')
   if (draft) openDraft(draft)
+  // Without supplied code, the starting code adds only a comment, which can be far from the change.
+  const start = suggestion.gap?.lines === undefined ? null : experiment.start
   const gap = start && { [start.file]: code[start.file] ?? original[start.file]! }
   const place = findFirstChange({ ...original, ...start?.code }, gap ?? code)
   revealStart(experiment, { code, ...place })
