@@ -178,6 +178,8 @@ test('an incident keeps its trigger secret, and compares a repair with the outag
     await expect(headline).toHaveText(outage)
     await button('Your repair').click()
     await expect(headline).toContainText('None of')
+    // A part of the run has the same headline, but smaller scales.
+    await expect(page.getByRole('status').getByText('The run is in progress.')).toBeHidden()
     const scales = await overview.locator('.bin-plot > span').allInnerTexts()
     await button('The outage').click()
     await expect(headline).toHaveText(outage)
