@@ -26,9 +26,12 @@ export default lab({
 
 async function readSettings(code: Record<string, string>) {
   const spec = { lab, variant: 'pattern', scenario: 'main', seed: 1, knobs: {}, code }
-  const { run } = await supervisor.run(spec).done
+  const { run, result } = await supervisor.run(spec).done
+  expect(result.error).toBeNull()
   const sql = "select result #>> '{}' from calls where result::text like '%MB%' order by 1"
-  return (await supervisor.query(run, spec, { service: null, at: null, rows: 9, sql })).rows.flat()
+  const answer = await supervisor.query(run, spec, { service: null, at: null, rows: 9, sql })
+  expect(answer.problem).toBeNull()
+  return answer.rows.flat()
 }
 
 test('an edit changes the migrations of its own service only', async () => {

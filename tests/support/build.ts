@@ -16,7 +16,15 @@ const labProcess = path.join(repositoryRoot, 'out', 'workers', 'lab.process.js')
  */
 export function createRealSupervisor(spares = 0, keep = 1, reuseBelowMb = 900): Supervisor {
   // Spare processes are only useful if they are warm.
-  const fork = createLabProcessForker(labProcess, spares > 0 ? 'warm' : 'cold')
+  const forkHere = createLabProcessForker(labProcess, spares > 0 ? 'warm' : 'cold')
+  // A process outlives the temporary folder of a command, and then could not start a thread.
+  const fork = () => {
+    const cwd = process.cwd()
+    process.chdir(repositoryRoot)
+    const child = forkHere()
+    process.chdir(cwd)
+    return child
+  }
   return createSupervisor({ fork, clock: systemClock, spares, keep, reuseBelowMb })
 }
 
