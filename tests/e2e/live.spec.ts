@@ -26,6 +26,8 @@ test('an order from a terminal appears live, and again in Trace', async ({ orrer
 
   const file = path.join(e2eRepositoryRoot, 'patterns/transactional-outbox/services/order.ts')
   await page.getByRole('tab', { name: 'Code' }).click()
+  // The lesson's first run opens another file, if it has ended before the live run starts.
+  await panes.showFile('order.ts')
   await panes.replaceCode('const open = (')
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.getByText('The previous code is still live')).toBeVisible()
