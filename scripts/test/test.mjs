@@ -37,7 +37,7 @@ function* generateSteps(selectedSteps) {
     { ORRERY_SUITE: 'quick' },
   )
   yield createBuildStep('app')
-  yield createBrowserStep(['--grep=@smoke'])
+  yield createBrowserStep(['--grep=@smoke'], { ORRERY_SUITE: 'quick' })
   if (!values.ci) return
   yield unusedCodeStep
   yield createVitestStep('cheap files', listCheapFiles(), { ORRERY_SUITE: 'full' })

@@ -1,7 +1,7 @@
 /** Preloaded into the main process of the unpackaged desktop app. */
 const { registerHooks } = require('node:module')
 const { pathToFileURL } = require('node:url')
-const { app } = require('electron')
+const { app, utilityProcess } = require('electron')
 require('./outgoing.cjs')
 
 // The app expects its folder as the first argument, so the switches of the tests are removed.
@@ -10,6 +10,11 @@ process.argv.splice(1, process.argv.indexOf(__filename))
 const codeCacheFolder = process.env.ORRERY_CODE_CACHE
 if (codeCacheFolder)
   app.on('session-created', (session) => session.setCodeCachePath(codeCacheFolder))
+
+if (process.env.ORRERY_COLD) {
+  const { fork } = utilityProcess
+  utilityProcess.fork = (program, args = [], options) => fork(program, ['--cold', ...args], options)
+}
 
 if (process.env.ORRERY_REPLACEABLE_BACKEND) {
   const hooks = registerHooks({

@@ -84,8 +84,8 @@ export abstract class OrreryTestApp {
     return {
       ...(process.env as Record<string, string>),
       ORRERY_OUTGOING: this.#outgoingFile,
-      // The app runs with its default settings, whatever the shell has set.
-      ORRERY_COLD: '',
+      // The default settings would make the one test of `npm test` take 40% longer.
+      ORRERY_COLD: process.env.ORRERY_SUITE === 'quick' ? '1' : '',
       ...env,
     }
   }
