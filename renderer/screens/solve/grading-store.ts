@@ -13,6 +13,7 @@ import type { RunCode } from '../../base/store/run-code.ts'
 import type { RunRequest } from '../../base/store/run-request.ts'
 import { createRunRequest } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { throttle } from '../../base/store/throttle.ts'
 import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
 import {
   findExerciseCode,
@@ -84,10 +85,11 @@ function subscribeToGrading(): void {
     for (const attempt of gradingStore.get().attempts.values())
       if (isBeingGraded(attempt)) storeInterruption(attempt)
   })
-  subscribedClient.on('judging', (progress) => {
+  const showProgress = throttle((progress: ApiEventPayload<'judging'>) => {
     const answer = [...gradingStore.get().attempts.values()].find(({ run }) => run === progress.run)
     if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
   })
+  subscribedClient.on('judging', showProgress)
   subscribedClient.on('judged', ({ run, verdict }) => {
     // The user may have opened another lab since the submission.
     const answer =

@@ -1,6 +1,6 @@
 /** Tracks the user's progress in each challenge, and the submission that is being judged. */
 
-import type { ApiParams, ApiResult } from '../../../../app/contract/api.ts'
+import type { ApiEventPayload, ApiParams, ApiResult } from '../../../../app/contract/api.ts'
 import type { DesignResult } from '../../../../app/contract/challenges.ts'
 import {
   type Capacity,
@@ -25,6 +25,7 @@ import { labStore } from '../../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { flushPendingCodeEdits } from '../../../base/store/save-code.ts'
 import { showReplayCode } from '../../../base/store/temporary-variants.ts'
+import { throttle } from '../../../base/store/throttle.ts'
 import { type FileTextsByName, userVariant } from '../../../base/store/variant-files.ts'
 import { panesStore, type RunView, showRunView } from '../../../base/store/visible-panes.ts'
 import { createStore, useStore } from '../../../create-store.ts'
@@ -135,9 +136,10 @@ export async function trackSubmission<Result>(
     if (id === latestSubmission) challengeStore.set({ submission })
   }
   update({ challenge, stage, progress: null })
-  const unsubscribe = getRpcClient().on('submissionProgress', (progress) =>
+  const showProgress = throttle((progress: ApiEventPayload<'submissionProgress'>) =>
     update({ challenge, stage, progress }),
   )
+  const unsubscribe = getRpcClient().on('submissionProgress', showProgress)
   try {
     return await judge()
   } catch (error) {
@@ -145,6 +147,7 @@ export async function trackSubmission<Result>(
     return null
   } finally {
     unsubscribe()
+    showProgress.cancel()
     update(null)
   }
 }
