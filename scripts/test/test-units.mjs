@@ -105,7 +105,7 @@ function listBatchSteps(batch, suite) {
 
 /**
  * Assigns the records to the units. A record that names none of them, such as the crash of the test
- * process, belongs to all. A batch that was stopped has not finished the unit that it reported last.
+ * process, belongs to all. A stopped batch has not finished the unit that it reported last.
  * @param {readonly TestUnit[]} batch
  * @param {readonly MeasuredRecord[]} records
  * @param {boolean} wasStopped

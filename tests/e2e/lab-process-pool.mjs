@@ -2,8 +2,10 @@
 import { setTimeout } from 'node:timers/promises'
 
 /**
- * @import { LabProcessCommand, LabProcessReport } from '../../app/model/protocol/lab-process-messages.ts'
- * @import { LabProcess, LabProcessExit } from '../../app/simulation/supervisor/lab-process-interface.ts'
+ * @import { LabProcessCommand, LabProcessReport }
+ *   from '../../app/model/protocol/lab-process-messages.ts'
+ * @import { LabProcess, LabProcessExit }
+ *   from '../../app/simulation/supervisor/lab-process-interface.ts'
  */
 
 /** A larger process would soon be replaced, at a moment that depends on the earlier tests. */
@@ -31,7 +33,7 @@ function shiftRunIds(message, offset) {
 class PooledProcess {
   /** @type {LabProcess} */
   #process
-  /** @type {{ onReport?: (report: LabProcessReport) => void, onExit?: (exit: LabProcessExit) => void }} */
+  /** @type {{ onReport?(report: LabProcessReport): void, onExit?(exit: LabProcessExit): void }} */
   #listeners = {}
   /** @type {Set<number>} */
   #openRuns = new Set()
@@ -76,7 +78,7 @@ class PooledProcess {
     }
   }
 
-  /** Disconnects the supervisor at once. Resolves when the process is idle or has been killed. */
+  /** Disconnects the supervisor. Resolves when the process is idle or has been killed. */
   async takeBack() {
     this.#listeners = {}
     for (const run of this.#openRuns) this.#process.send({ type: 'stop', run })
